@@ -16,6 +16,7 @@ from suite import JavaClass, Suite
 
 FORMER_RELEASE = "964b2e5ea"
 RELEASE_WITHOUT_JOURNAL = "5d544def7"
+RELEASE_WITHOUT_ABSENT_LOGS = "cdbc2c886"
 
 SIZES = ["-Dbusy.seconds=60", "-Dhealthy.seconds=45", "-Dtier.megabytes=100"]
 # With this variable, a script fails if it cannot install a program.
@@ -49,6 +50,7 @@ GROUPS = [
     Group("cluster", "compat.cluster.*"),
     Group("mirrors", "compat.mirror.*"),
     Group("secured-cluster", "accidents.SecuredCluster"),
+    Group("power-cut-in-upgrade", "accidents.PowerCutDuringUpgrade", before=(".ci/with-release", RELEASE_WITHOUT_ABSENT_LOGS)),
     Group("other-accidents", "compat.accidents.* bench.soak.*"),
     Group("volume", "bench.volume.*"),
     Group("costly-requests", "bench.greedy.*", places=PLACES),

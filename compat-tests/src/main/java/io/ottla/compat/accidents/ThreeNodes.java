@@ -1,5 +1,6 @@
 package io.ottla.compat.accidents;
 
+import io.ottla.compat.process.ClusterBuilder;
 import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.Target;
@@ -67,13 +68,14 @@ public final class ThreeNodes implements AutoCloseable {
 
     /** Prepares the nodes. {@link Accident#happenTo} starts them. */
     public ThreeNodes(TargetKind kind, Path folder, Duration patience) {
+        this(ProcessCluster.in(folder).kind(kind), folder, patience);
+    }
+
+    /** @param nodes describes three nodes in {@code folder}, for example of different releases */
+    ThreeNodes(ClusterBuilder nodes, Path folder, Duration patience) {
         this.folder = folder;
         this.patience = new Patience(patience);
-        cluster = ProcessCluster.in(folder)
-                .kind(kind)
-                .formattedBy(Founding.BY_OTTLA)
-                .set(REPLICATED)
-                .create();
+        cluster = nodes.formattedBy(Founding.BY_OTTLA).set(REPLICATED).create();
         String bootstrap = cluster.bootstrap();
         admin = Admin.create(Map.of(
                 "bootstrap.servers",
@@ -151,6 +153,20 @@ public final class ThreeNodes implements AutoCloseable {
         List<Integer> killed = IntStream.of(ids).boxed().toList();
         started.removeAll(killed);
         cluster.kill(killed);
+    }
+
+    /** Ends nodes at once, and leaves them only what their {@linkplain #mountDisks disks} have got. */
+    void cutPower(int... ids) throws IOException, InterruptedException {
+        for (int id : ids) {
+            node(id).signal("STOP");
+        }
+        for (int id : ids) {
+            disk(id).copyDevice();
+        }
+        kill(ids);
+        for (int id : ids) {
+            disk(id).mountCopy();
+        }
     }
 
     /** The nodes that were stopped or killed, and not started since. */

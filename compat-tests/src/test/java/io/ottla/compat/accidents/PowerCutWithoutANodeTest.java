@@ -75,7 +75,9 @@ class PowerCutWithoutANodeTest {
             }
             writeUnflushed(nodes);
 
-            cutPower(nodes, lastCut == 1 ? new int[] {1} : new int[] {1, 2});
+            int[] cut = lastCut == 1 ? new int[] {1} : new int[] {1, 2};
+            nodes.cutPower(cut);
+            nodes.start(cut);
 
             Optional<Duration> time = nodes.patience().time(() -> areServed(nodes));
             assertThat(time).as("the time until all partitions serve").isPresent();
@@ -126,20 +128,6 @@ class PowerCutWithoutANodeTest {
                         .get();
             }
         }
-    }
-
-    private static void cutPower(ThreeNodes nodes, int[] ids) throws Exception {
-        for (int id : ids) {
-            run("kill", "-STOP", Long.toString(nodes.node(id).pid()));
-        }
-        for (int id : ids) {
-            nodes.disk(id).copyDevice();
-        }
-        nodes.kill(ids);
-        for (int id : ids) {
-            nodes.disk(id).mountCopy();
-        }
-        nodes.start(ids);
     }
 
     /** Counts the notes in a node's metadata log, since no response shows them. */

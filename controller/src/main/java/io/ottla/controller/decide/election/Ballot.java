@@ -20,8 +20,6 @@ import java.util.function.Predicate;
  *   all committed records are there, and
  *     two logs are whole                                   10 s                        30 s
  *     no awaited replica is in sync or eligible            30 s                        30 s
- *   a reporter obeys no notes, the last leader is back,
- *     and no awaited replica is in sync or eligible        30 s                        no limit
  *   otherwise                                              no limit                    no limit
  * </pre>
  *
@@ -44,10 +42,10 @@ public record Ballot(
      * @param isStarting true if one of them runs, and will probably report
      * @param wentWithReporter true if none of them has sent a heartbeat or got metadata since a time when a reporting
      *     replica was in sync or eligible, as after a crash of all nodes
-     * @param mayBeNoted false if a reporter runs a release that knows no {@link AbsentLog}. The partition then waits
-     *     for the same replicas as in Kafka
+     * @param areNotesObeyed false if a reporter runs a release that knows no {@link AbsentLog}. As a leader, that
+     *     reporter may have sent records beyond a note, so the notes prove nothing
      */
-    public record Missing(ReplicaList replicas, boolean isStarting, boolean wentWithReporter, boolean mayBeNoted) {}
+    public record Missing(ReplicaList replicas, boolean isStarting, boolean wentWithReporter, boolean areNotesObeyed) {}
 
     /** Tells if the partition's logs can be compared: it has several, and each of their brokers reports them. */
     public static boolean isPossible(PartitionRegistration partition, NodesImage nodes) {
@@ -97,15 +95,15 @@ public record Ballot(
                 .union(partition.elr())
                 .filter(awaited::contains)
                 .isEmpty();
-        boolean isAsInKafka = !missing.mayBeNoted()
-                && !missing.isStarting()
-                && logs.stream().anyMatch(log -> log.replica() == lastLeader());
-        return (isComplete(best) || isAsInKafka) && !mayOneLead ? LONGER_WAIT_MS : NO_LIMIT;
+        return isComplete(best) && !mayOneLead ? LONGER_WAIT_MS : NO_LIMIT;
     }
 
     /** The missing replicas that may have a committed record which {@code best} lacks. */
     private ReplicaList awaited(LogSummary best) {
         ReplicaList awaited = missing.replicas();
+        if (!missing.areNotesObeyed()) {
+            return awaited;
+        }
         for (AbsentLog note : partition.absentLogs()) {
             if (logs.stream()
                     .anyMatch(log -> note.isCoveredBy(log.logEndOffset(), log.epochs()) && log.isPrefixOf(best))) {

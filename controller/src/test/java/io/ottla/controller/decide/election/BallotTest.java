@@ -47,10 +47,9 @@ final class BallotTest {
             both have lost its end            | 0! 0! down      | 2 | last=1 noted    | nobody
             only the losing side has its end  | 00! 01! down    | 2 | last=2 noted    | nobody
             the second may have more          | 00! down down   | 2 | last=1 noted    | nobody
-            an earlier release notes nothing  | 0! 00! down     | 2 | last=1 mixed    | 2 by NONE after 30 s
-            there, the third is starting      | 0! 00! starting | 2 | last=1 mixed    | nobody
-            there, the last leader is missing | 0! 00! down     | 2 | last=3 mixed    | nobody
-            there, the third is eligible      | 0! 00! down     | 2 | last=1 elr=3 mixed | nobody
+            an earlier release notes nothing  | 0! 00! down     | 2 | last=1 mixed    | nobody
+            it may have ignored a note        | 0! 00! down     | 2 | last=1 noted mixed | nobody
+            there, whole logs still are proof | 0 00 down       | 2 | last=1 mixed    | 2 by LOGS after 10 s
             without ELR it is whole           | 00 down         | 1 | isr=1           | 1 by LOGS after 0 s
             without ELR another is starting   | 00 starting     | 1 | isr=1           | 1 by LOGS after 10 s
             without ELR it is empty           | ! down          | 1 | isr=1           | nobody

@@ -66,15 +66,20 @@ final class ElectByLogsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, -1", "false, 2"})
-    void aReplicaWithoutANoteIsGivenUpOnlyBesideAnEarlierRelease(boolean isUpgraded, int leader) {
+    @ValueSource(booleans = {true, false})
+    void aReplicaWithoutANoteIsAwaitedAlsoDuringAnUpgrade(boolean isUpgraded) {
         lose(3);
         cluster.notingAbsentLogs(isUpgraded);
         crash(1, 2);
         report(1, "0!");
         report(2, "00!");
 
-        assertThat(leaderAfter(30_000)).isEqualTo(leader);
+        assertThat(leaderAfter(3_600_000)).isEqualTo(NOBODY);
+        crash(3);
+        report(1, "0!");
+        report(2, "00!");
+        report(3, "000");
+        assertThat(leaderAfter(0)).isEqualTo(3);
     }
 
     @Test

@@ -64,7 +64,7 @@ class FindingsTest {
             FULL      | 3 | BAD     | A disk of broker 1 is full
             STALE     | 3 | WARNING | 1 stale replica on broker 1, not copied anew yet
             REPAIRING | 3 | WARNING | 1 replica of broker 1 under repair
-            REPAIRED  | 3 | WARNING | 3 committed records truncated, and kept on broker 1
+            REPAIRED  | 3 | WARNING | 8 records truncated, and kept on broker 1
             REPAIRED  | 0 | GOOD    | All is well: 3 brokers, 0 topics, 0 groups; 1 repair on this broker
             """)
     void theSentenceNamesTheMostUrgentFinding(State state, long committed, Level level, String sentence) {

@@ -123,22 +123,24 @@ final class ReplicaRules {
     private static Finding leaderless(ClusterState state, List<Partition> partitions) {
         Absences absences = Absences.of(state, partitions.stream().flatMap(one -> one.replicas().stream()));
         Finding finding = about(Kind.NO_LEADER, partitions, "without a leader: neither read nor written");
-        // With all brokers, the election needs no help. With none, there is no replica to elect.
-        if (absences.stopped().isEmpty()
-                || absences.stopped().size() == absences.brokers().size()) {
+        Set<Integer> running = state.runningIds();
+        List<Partition> electable = partitions.stream()
+                .filter(partition -> partition.replicas().stream().anyMatch(running::contains))
+                .toList();
+        List<Integer> awaited = Absences.of(state, electable.stream().flatMap(partition -> partition.replicas().stream()))
+                .stopped();
+        // With all its brokers, a partition's election needs no help. With none, there is no replica to elect.
+        if (awaited.isEmpty()) {
             return finding.because(named(partitions) + absences.cause()).remedy(absences.remedy());
         }
-        String cause = Absences.of(state, absences.stopped().stream()).cause()
-                + " The election waits, since the running replicas may lack records.";
-        return elect(finding.because(named(partitions) + cause), state, partitions, absences.remedy());
+        String cause = named(partitions) + Absences.of(state, absences.stopped().stream()).cause();
+        String wait = " The election waits for " + Words.numbered("broker", awaited)
+                + ", which may have records that the running replicas lack.";
+        return elect(finding.because(cause + wait), state, ownFirst(electable), absences.remedy());
     }
 
     /** The election of all partitions would also give up records of topics that the user cannot see. */
-    private static Finding elect(Finding finding, ClusterState state, List<Partition> partitions, String better) {
-        Set<Integer> running = state.runningIds();
-        List<TopicPartition> electable = ownFirst(partitions.stream()
-                .filter(one -> one.replicas().stream().anyMatch(running::contains))
-                .toList());
+    private static Finding elect(Finding finding, ClusterState state, List<TopicPartition> electable, String better) {
         TopicPartition first = electable.getFirst();
         boolean electsAll = electable.size() > 1 && state.seesAllTopics();
         List<String> command = new ArrayList<>(List.of("kafka-leader-election", "--election-type", "unclean"));

@@ -166,9 +166,9 @@ record SignRules(int brokerId, Sign sign) {
     }
 
     private Finding cutOff() {
-        return of(Kind.RECORDS_CUT_OFF, some(sign.amount(), "committed record") + " truncated, and kept on " + broker())
-                .because(
-                        "A leader lacks them, as after an unclean election. The first are of " + firstPartition() + ".")
+        return of(Kind.RECORDS_CUT_OFF, some(sign.amount(), "record") + " truncated, and kept on " + broker())
+                .because("A leader lacks them, as after an unclean election. Some were committed, and all may have been"
+                        + " acknowledged. The first are of " + firstPartition() + ".")
                 .remedy("Within a week, save them on that machine by 'ottla salvage --records LOG_DIRECTORY', and"
                         + " produce those that you need. Then run 'ottla salvage --delete LOG_DIRECTORY'.");
     }

@@ -40,7 +40,7 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         REPLICA_REPAIRING,
         REPLICA_FULL,
         REPLICA_SLOW,
-        /** Counts the committed records that are kept in files. */
+        /** Counts the truncated records that are kept in files. Some of them, or all, were committed. */
         RECORDS_CUT_OFF,
         /** Counts the partitions with files that a reversal has saved. */
         RECORDS_REVERSED,

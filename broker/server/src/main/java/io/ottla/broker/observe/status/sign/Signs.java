@@ -62,11 +62,21 @@ public final class Signs {
         return signs;
     }
 
-    /** Unconfirmed records are no sign: they are usual after a failover. */
+    /**
+     * Counts all truncated records of a broker, once any of them is known to be committed. A follower learns of a commit
+     * only with its next response, so its unconfirmed records may have been acknowledged too. Unconfirmed records alone
+     * are no sign: they are usual after a failover.
+     */
     public static List<Sign> ofKept(List<KeptOffsets> kept) {
+        if (kept.stream().allMatch(offsets -> offsets.committed() == 0)) {
+            return List.of();
+        }
         return kept.stream()
-                .filter(one -> one.committed() > 0)
-                .map(one -> new Sign(Sign.Type.RECORDS_CUT_OFF, Optional.of(one.partition()), one.committed(), ""))
+                .map(offsets -> new Sign(
+                        Sign.Type.RECORDS_CUT_OFF,
+                        Optional.of(offsets.partition()),
+                        offsets.committed() + offsets.unconfirmed(),
+                        ""))
                 .toList();
     }
 

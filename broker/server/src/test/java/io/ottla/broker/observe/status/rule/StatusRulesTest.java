@@ -3,7 +3,9 @@ package io.ottla.broker.observe.status.rule;
 import static io.ottla.broker.observe.status.rule.Facts.ALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.data.follow.KeptOffsets;
 import io.ottla.broker.net.Crowd;
+import io.ottla.broker.observe.status.Finding;
 import io.ottla.broker.observe.status.ClusterState.Folder;
 import io.ottla.broker.observe.status.ClusterState.Group;
 import io.ottla.broker.observe.status.ClusterState.Partition;
@@ -17,6 +19,7 @@ import io.ottla.broker.observe.status.Quorum;
 import io.ottla.broker.observe.status.Quorum.State;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.Signs;
+import io.ottla.broker.observe.status.sign.Viewer;
 import io.ottla.storage.TopicPartition;
 import java.time.Duration;
 import java.util.List;
@@ -63,6 +66,30 @@ class StatusRulesTest {
         assertThat(facts.command(Kind.NO_LEADER)).contains("--election-type unclean --topic=lost --partition=0");
         assertThat(facts.command(Kind.BROKER_DOWN)).isEmpty();
         assertThat(facts.command(Kind.MIN_INSYNC_HIGH)).contains("--topic=refusing --add-config min.insync.replicas=2");
+    }
+
+    @Test
+    void anElectionWaitsOnlyForTheBrokersOfPartitionsWithARunningReplica() {
+        facts.broker(2, Presence.DOWN)
+                .broker(3, Presence.DOWN)
+                .topic("pair", List.of(1, 2), List.of(), 1)
+                .topic("single", List.of(3), List.of(), 1);
+
+        assertThat(facts.findings().getFirst().cause())
+                .endsWith("Broker 2 is down. Broker 3 is down. The election waits for broker 2, which may have records"
+                        + " that the running replicas lack.");
+    }
+
+    @Test
+    void truncatedRecordsCountAlsoWhereTheFollowerHadNotLearnedOfTheirCommit() {
+        List<KeptOffsets> kept = List.of(
+                new KeptOffsets(new TopicPartition("t", 0), 50, 0), new KeptOffsets(new TopicPartition("t", 1), 0, 50));
+        Viewer admin = new Viewer(true, topic -> true, topic -> true, group -> true);
+        facts.says(2, Sign.shown(Signs.ofKept(kept), admin).toArray(Sign[]::new));
+
+        assertThat(facts.findings())
+                .extracting(Finding::sentence)
+                .containsExactly("100 records truncated, and kept on broker 2");
     }
 
     @Test
