@@ -76,7 +76,8 @@ final class ControllerActivation {
         }
         if (!isNew && quorum.isRebuilt()) {
             LOG.warn(
-                    "Most controllers have lost their metadata, and the quorum is rebuilt from the log of controller {}."
+                    "Most controllers have lost their metadata or were rolled back, and the quorum is rebuilt from the"
+                            + " log of controller {}."
                             + " Changes after its offset {} are lost, if there were any: check topics, configurations and rights."
                             + " Producer ids and leader epochs skip ahead",
                     settings.nodeId(),

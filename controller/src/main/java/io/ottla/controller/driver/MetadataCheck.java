@@ -124,7 +124,7 @@ public final class MetadataCheck {
             setAside(obsolete, 0);
         }
         if (names.contains(folder.catchingUp().getFileName().toString())) {
-            // The settings named other controllers at an earlier start.
+            // The node is rolled back, or its settings named other controllers at an earlier start.
             noteForgotten(extent.endOffset(), loss.isPresent(), true);
         }
     }
@@ -200,7 +200,10 @@ public final class MetadataCheck {
             long reachedOffset = Math.max(
                     before.orElse(Forgotten.MAYBE_NEW).reachedOffset(),
                     Math.max(highWatermark, hasLostRecords ? 1 : 0));
-            file.write(new Forgotten(reachedOffset, acceptedEnd.equals(OptionalLong.of(endOffset))));
+            // By rolling back the only controller, the operator has given up the later records.
+            boolean isLossAccepted = acceptedEnd.equals(OptionalLong.of(endOffset))
+                    || (others == Others.NONE && reachedOffset == Forgotten.ALL_ROLLED_BACK.reachedOffset());
+            file.write(new Forgotten(reachedOffset, isLossAccepted));
         }
     }
 

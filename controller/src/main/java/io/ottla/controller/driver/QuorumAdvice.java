@@ -51,8 +51,8 @@ final class QuorumAdvice {
     static String forEmptyVoter(Abstention why, long logEndOffset) {
         String accept = "start this node once with " + MetadataCheck.ACCEPTED_END_KEY + "=" + logEndOffset;
         if (why.absent().isEmpty()) {
-            return "This controller has lost its metadata, and finds no other that has it. Start the other controllers,"
-                    + " or restore the log directory of one from a copy. To go on without the lost topics, " + accept;
+            return "This controller has lost metadata, and finds no other that has it. Start the other controllers,"
+                    + " or restore the log directory of one from a copy. To go on without the lost metadata, " + accept;
         }
         if (why.seemsNew()) {
             return "This controller's log directory is new, and it waits for the voters " + why.absent()
@@ -61,7 +61,8 @@ final class QuorumAdvice {
                     + " s, a majority of empty voters founds a new cluster without them. If the cluster is not new,"
                     + " start them now, or stop this node";
         }
-        return "This controller's log directory was empty or damaged, so it votes only when it has heard the voters "
+        return "This controller's log directory was empty, damaged or restored, so it votes only when it has heard the"
+                + " voters "
                 + why.absent()
                 + ". Start them, on newly formatted log directories if theirs are lost. With a dynamic quorum,"
                 + " their --initial-controllers must name all present voters. To give up the metadata that only they"

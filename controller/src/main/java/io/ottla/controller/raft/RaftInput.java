@@ -2,6 +2,7 @@ package io.ottla.controller.raft;
 
 import io.ottla.controller.image.OffsetAndEpoch;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The events that a quorum member processes in {@link RaftCore#step}. */
 public sealed interface RaftInput {
@@ -26,7 +27,11 @@ public sealed interface RaftInput {
         public void passTo(Receivers receivers, long nowMs) {
             Member member = receivers.member();
             member.committedAtStart = committedOffset;
-            if (forgotten.isPresent()) {
+            if (forgotten.equals(Optional.of(Forgotten.ONLY_CONTROLLER_ROLLED_BACK))
+                    && member.voters().isOnlyVoter(member.self)) {
+                int epoch = EpochLeap.after(member.log.lastEpoch(), member.role.epoch(), timeOfDayMs, member.random);
+                member.observe(epoch, OptionalInt.empty(), nowMs);
+            } else if (forgotten.isPresent()) {
                 member.rollCall = Optional.of(new RollCall(member, forgotten.get(), timeOfDayMs, nowMs));
             }
             receivers.elections().start(nowMs);

@@ -310,6 +310,15 @@ final class SimulatedController implements QuorumNetwork {
         published.forget(id);
     }
 
+    /** Ends the node, puts a snapshot of its volume back, and does what {@code ottla repair rolled-back --all-nodes} does. */
+    void restore(SimulatedDisk snapshot) throws IOException {
+        loop = Optional.empty();
+        disk = snapshot;
+        RolledBackVoter.forgetElection(disk, FOLDER);
+        RolledBackVoter.noteLostDecisions(disk, FOLDER);
+        published.forget(id);
+    }
+
     SimulatedDisk disk() {
         return disk;
     }

@@ -2,6 +2,7 @@ package io.ottla.controller.driver;
 
 import io.ottla.controller.decide.FeaturePolicy;
 import io.ottla.controller.raft.VoterSet;
+import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,6 +19,18 @@ final class SimulatedFolders {
         disk.createFolders(FOLDER);
         disk.forceDirectory(FOLDER.getParent());
         return disk;
+    }
+
+    /** A disk with the files that {@code running} has now, as a snapshot of its volume has them. */
+    static SimulatedDisk snapshotOf(SimulatedDisk running, long seed) throws IOException {
+        SimulatedDisk snapshot = empty(seed);
+        snapshot.createFolders(METADATA.log());
+        for (String name : running.list(METADATA.log())) {
+            Path file = METADATA.log().resolve(name);
+            AtomicFile.replace(snapshot, file, running.content(file));
+        }
+        snapshot.forceDirectory(FOLDER);
+        return snapshot;
     }
 
     /** @param voters none for static voters, and for a node that joins */

@@ -118,7 +118,7 @@ final class RepairProgram extends Command {
                 .description("The directories to change.")
                 .build());
         repair.addOption(OptionSpec.builder(ALL_NODES)
-                .description("For rolled-back: all nodes of the cluster are rolled back together.")
+                .description("For rolled-back: all nodes of the cluster are rolled back, so leader epochs skip ahead.")
                 .build());
         repair.addOption(OptionSpec.builder(Adoptions.LOG_DIRS)
                 .paramLabel("FOLDER")
@@ -238,7 +238,10 @@ final class RepairProgram extends Command {
             case ROLLED_BACK ->
                 whileStopped(folder, stopped -> {
                     stopped.distrust();
-                    boolean waits = !isOfAllNodes && RolledBackVoter.forgetElection(disk, folder);
+                    boolean waits = RolledBackVoter.forgetElection(disk, folder);
+                    if (isOfAllNodes) {
+                        RolledBackVoter.noteLostDecisions(disk, folder);
+                    }
                     return "Marked " + folder + " as an old copy"
                             + (waits ? ". A controller there hears the others before it votes" : "");
                 });

@@ -157,11 +157,11 @@ class RepairTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"rolled-back, false", "rolled-back --all-nodes, true"})
-    void anOldCopyKeepsItsElectionOnlyIfAllNodesAreAsOld(String step, boolean keepsElection) {
+    @CsvSource({"rolled-back", "rolled-back --all-nodes"})
+    void anOldCopyForgetsItsElection(String step) {
         assertThat(repair(step, ".")).isZero();
 
         assertThat(data.resolve("ottla-cache-id")).doesNotExist();
-        assertThat(Files.exists(data.resolve(ELECTION))).isEqualTo(keepsElection);
+        assertThat(data.resolve(ELECTION)).doesNotExist();
     }
 }

@@ -58,6 +58,14 @@ final class CommittedMetadata {
         return seen.getOrDefault(node.id, image).applied().offset() >= lastChangeOffset;
     }
 
+    /** Allows another history from now on, since all voters are restored from snapshots. */
+    void forgetHistory() {
+        epochs.clear();
+        seen.clear();
+        image = ClusterImage.empty(ClusterPlan.CLUSTER_ID);
+        partitions = Map.of();
+    }
+
     /** Takes note of what a node's controller has published. */
     void see(SimulatedProcess node) {
         if (node.threads().controller().isEmpty()) {
