@@ -85,6 +85,7 @@ public enum Accident {
     FLIPPED_EPOCH(
             "an empty follower meets a flipped leader epoch",
             nodes -> Damage.flippedBeforeCopy(nodes, StoredLog.LEADER_EPOCH_AT)),
+    FLIPS_IN_REPLICATION("bits flip in replication for 30 s", BitFlips::prepare, BitFlips::inReplication),
     ORPHANED_TRANSACTION("a power failure makes a coordinator forget a transaction", Orphan::afterPowerFailure),
     FLIPPED_COORDINATORS("coordinators meet a flipped bit", Damage::flippedCoordinators);
 

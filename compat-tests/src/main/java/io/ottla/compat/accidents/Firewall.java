@@ -18,10 +18,17 @@ import java.util.function.IntSupplier;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /**
- * A relay before a node's ports that can drop all traffic or large packets, and needs no rights for that. Unlike a packet
- * filter, it still accepts connections then. Nothing answers on them.
+ * A relay before a node's ports that can drop all traffic or large packets, or change bytes, and needs no rights for that.
+ * Unlike a packet filter, it still accepts connections while it drops packets. Nothing answers on them.
  */
 final class Firewall implements AutoCloseable {
+    /** Changes the first {@code count} bytes of a packet on its way. */
+    interface Noise {
+        Noise NONE = (bytes, count) -> {};
+
+        void change(byte[] bytes, int count);
+    }
+
     private static final int MTU = 1_400;
 
     /** A change of all their leaders is a larger batch of metadata than the MTU. */
@@ -32,8 +39,9 @@ final class Firewall implements AutoCloseable {
     private final String host;
     private volatile int sentBytesMax = Integer.MAX_VALUE;
     private volatile int receivedBytesMax = Integer.MAX_VALUE;
+    private volatile Noise noise = Noise.NONE;
 
-    private Firewall(String host) {
+    Firewall(String host) {
         this.host = host;
     }
 
@@ -64,11 +72,15 @@ final class Firewall implements AutoCloseable {
     }
 
     /** Relays a port, or any free one for 0, to that of the node. Returns its address. */
-    private String open(int front, int back) throws IOException {
+    String open(int front, int back) throws IOException {
         ServerSocket port = new ServerSocket(front, 0, InetAddress.getLoopbackAddress());
         ports.add(port);
         threads.execute(() -> accept(port, back));
         return host + ":" + port.getLocalPort();
+    }
+
+    void disturb(Noise inBothDirections) {
+        noise = inBothDirections;
     }
 
     private void limit(int sentBytes, int receivedBytes) {
@@ -132,6 +144,7 @@ final class Firewall implements AutoCloseable {
                 while (count > bytesMax.getAsInt()) {
                     Thread.sleep(20);
                 }
+                noise.change(bytes, count);
                 to.getOutputStream().write(bytes, 0, count);
             }
         } catch (IOException | InterruptedException ended) {

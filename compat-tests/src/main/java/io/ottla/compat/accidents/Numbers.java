@@ -63,6 +63,14 @@ final class Numbers implements AutoCloseable {
         return new KafkaProducer<>(all, new LongSerializer(), new ByteArraySerializer());
     }
 
+    /** Makes a consumer that reads these partitions from their beginning. */
+    KafkaConsumer<Long, byte[]> consumerOf(List<TopicPartition> partitions) {
+        Map<String, Object> settings = Map.of("bootstrap.servers", bootstrap, "auto.offset.reset", "earliest");
+        var consumer = new KafkaConsumer<>(settings, new LongDeserializer(), new ByteArrayDeserializer());
+        consumer.assign(partitions);
+        return consumer;
+    }
+
     /** Writes {@code count} records to each partition of a healthy cluster. */
     void write(int count) throws InterruptedException {
         try (Producer<Long, byte[]> patient = producer(Map.of("max.in.flight.requests.per.connection", 1))) {
@@ -127,10 +135,7 @@ final class Numbers implements AutoCloseable {
     /** Reads all partitions from their beginning. The pause is the time until the consumer is at their ends. */
     Outcome read() throws InterruptedException {
         Set<Long> missing = new HashSet<>(acknowledged);
-        Map<String, Object> settings = Map.of("bootstrap.servers", bootstrap, "auto.offset.reset", "earliest");
-        try (Consumer<Long, byte[]> consumer =
-                new KafkaConsumer<>(settings, new LongDeserializer(), new ByteArrayDeserializer())) {
-            consumer.assign(PARTITIONS);
+        try (Consumer<Long, byte[]> consumer = consumerOf(PARTITIONS)) {
             Optional<Duration> time = patience.time(() -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> missing.remove(record.key()));
                 return PARTITIONS.stream().allMatch(partition -> isAtEnd(consumer, partition));

@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,6 +18,21 @@ public record StoredLog(Path folder) {
 
     static final int LEADER_EPOCH_AT = 12;
     static final int RECORDS_AT = 61;
+    private static final int LAST_OFFSET_DELTA_AT = 23;
+
+    /** A batch, which lies in its segment from the position {@code start} to just before {@code end}. */
+    record Batch(int start, int end, long baseOffset, long lastOffset) {}
+
+    static List<Batch> batchesOf(Path segment) throws IOException {
+        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(segment));
+        List<Batch> batches = new ArrayList<>();
+        for (int start = 0; start < bytes.limit(); start = batches.getLast().end()) {
+            int end = start + LEADER_EPOCH_AT + bytes.getInt(start + LENGTH_AT);
+            long baseOffset = bytes.getLong(start);
+            batches.add(new Batch(start, end, baseOffset, baseOffset + bytes.getInt(start + LAST_OFFSET_DELTA_AT)));
+        }
+        return batches;
+    }
 
     /** Cuts the newest segment, as a power failure does with bytes that were not flushed. */
     void cutTo(int percent) throws IOException {

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,7 +31,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
@@ -112,10 +116,15 @@ public final class ThreeNodes implements AutoCloseable {
 
     /** Founds the cluster, and writes 100 records to each partition. */
     void found() throws InterruptedException {
+        found(new NewTopic(Numbers.TOPIC, Map.of(0, IDS, 1, List.of(2, 3, 1), 2, List.of(3, 1, 2)))
+                .configs(Map.of("segment.bytes", "1048576")));
+        awaitInSync();
+    }
+
+    /** Like {@link #found()}, with other replicas or settings for the three partitions of {@link Numbers}. */
+    void found(NewTopic topic) throws InterruptedException {
         cluster.format();
         start(1, 2, 3);
-        NewTopic topic = new NewTopic(Numbers.TOPIC, Map.of(0, IDS, 1, List.of(2, 3, 1), 2, List.of(3, 1, 2)))
-                .configs(Map.of("segment.bytes", "1048576"));
         patience.await(
                 "the topic",
                 () -> admin.listTopics().names().get().contains(topic.name())
@@ -125,7 +134,6 @@ public final class ThreeNodes implements AutoCloseable {
                                 != null);
         patience.await("the first records", () -> numbers.timeToWrite().isPresent());
         numbers.write(100);
-        awaitInSync();
     }
 
     /** Starts nodes without waiting for them. */
@@ -198,8 +206,13 @@ public final class ThreeNodes implements AutoCloseable {
 
     /** Makes node 1 the leader of a partition, and node 2 the next in line. */
     void letFirstLead(TopicPartition partition) throws InterruptedException {
-        patience.await("node 1 to lead " + partition, () -> {
-            admin.alterPartitionReassignments(Map.of(partition, Optional.of(new NewPartitionReassignment(IDS))))
+        letLead(partition, IDS);
+    }
+
+    /** Gives a partition these replicas, and makes the first of them its leader. */
+    void letLead(TopicPartition partition, List<Integer> replicas) throws InterruptedException {
+        patience.await("node " + replicas.getFirst() + " to lead " + partition, () -> {
+            admin.alterPartitionReassignments(Map.of(partition, Optional.of(new NewPartitionReassignment(replicas))))
                     .all()
                     .get();
             Optional<Throwable> refusal = admin.electLeaders(ElectionType.PREFERRED, Set.of(partition))
@@ -232,13 +245,44 @@ public final class ThreeNodes implements AutoCloseable {
     void awaitRepair() throws InterruptedException {
         awaitInSync();
         for (TopicPartition partition : Numbers.PARTITIONS) {
-            patience.await("equal logs of " + partition, () -> {
-                Set<ByteBuffer> different = new HashSet<>();
-                for (int id : started) {
-                    different.add(log(id, partition).batches());
-                }
-                return different.size() == 1;
+            awaitEqualLogs(partition, started);
+        }
+    }
+
+    /** Waits until these nodes' logs are readable, and have the same bytes. */
+    void awaitEqualLogs(TopicPartition partition, Collection<Integer> ids) throws InterruptedException {
+        patience.await("equal logs of " + partition, () -> {
+            Set<ByteBuffer> different = new HashSet<>();
+            for (int id : ids) {
+                different.add(log(id, partition).batches());
+            }
+            return different.size() == 1;
+        });
+    }
+
+    /** Reads a partition up to its damage, and returns the command that {@code ottla status} then prints. */
+    String commandForDamageIn(TopicPartition partition) throws InterruptedException {
+        AtomicReference<String> line = new AtomicReference<>();
+        try (var stuck = numbers.consumerOf(List.of(partition))) {
+            patience.await("the advice", () -> {
+                readUpToDamage(stuck);
+                terminal.status()
+                        .finding("replica-damaged")
+                        .flatMap(StatusAnswer.Finding::command)
+                        .ifPresent(line::set);
+                return line.get() != null;
             });
+        }
+        return line.get();
+    }
+
+    private static void readUpToDamage(KafkaConsumer<?, ?> consumer) {
+        try {
+            while (!consumer.poll(Duration.ofMillis(500)).isEmpty()) {
+                // The records before the damage do not matter.
+            }
+        } catch (KafkaException corrupt) {
+            // A single replica reports its damage to the consumer. Other leaders let the consumer wait.
         }
     }
 

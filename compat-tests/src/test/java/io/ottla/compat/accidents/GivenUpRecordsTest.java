@@ -11,15 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -104,7 +101,7 @@ class GivenUpRecordsTest {
         nodes.log(1, DAMAGED).flipBit(StoredLog.RECORDS_AT);
         nodes.start(1);
 
-        String line = advisedCommand();
+        String line = nodes.commandForDamageIn(DAMAGED);
         assertThat(nodes.terminal().run(line).text()).contains("can get another outcome", "with --offsets 1-1");
         ToolResult done = nodes.terminal().run(line + " --offsets 1-1");
 
@@ -119,26 +116,9 @@ class GivenUpRecordsTest {
                                 .isEmpty());
     }
 
-    /** Reads up to the damage, and returns the command that {@code ottla status} then prints. */
-    private String advisedCommand() throws InterruptedException {
-        AtomicReference<String> line = new AtomicReference<>();
-        try (Consumer<byte[], byte[]> stuck = consumerOf(DAMAGED)) {
-            nodes.patience().await("the advice", () -> {
-                stuck.poll(Duration.ofMillis(500));
-                nodes.terminal()
-                        .status()
-                        .finding("replica-damaged")
-                        .flatMap(StatusAnswer.Finding::command)
-                        .ifPresent(line::set);
-                return line.get() != null;
-            });
-        }
-        return line.get();
-    }
-
     /** Runs the command that {@code ottla status} prints, and then the one that this command advises. */
     private void followAdvice() throws InterruptedException {
-        String line = advisedCommand();
+        String line = nodes.commandForDamageIn(DAMAGED);
         ToolResult named = nodes.terminal().run(line);
         assertThat(named.text())
                 .as("%s: %s", line, named)
@@ -183,17 +163,9 @@ class GivenUpRecordsTest {
         }
     }
 
-    private Consumer<byte[], byte[]> consumerOf(TopicPartition partition) {
-        Map<String, Object> settings =
-                Map.of("bootstrap.servers", nodes.cluster().bootstrap(), "auto.offset.reset", "earliest");
-        var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
-        consumer.assign(List.of(partition));
-        return consumer;
-    }
-
     private List<Long> read(TopicPartition partition) throws InterruptedException {
         List<Long> offsets = new ArrayList<>();
-        try (Consumer<byte[], byte[]> consumer = consumerOf(partition)) {
+        try (Consumer<Long, byte[]> consumer = nodes.numbers().consumerOf(List.of(partition))) {
             nodes.patience().await("the end of " + partition, () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> offsets.add(record.offset()));
                 return consumer.currentLag(partition).orElse(1) == 0;

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.process.TargetKind;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,9 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** With {@code unclean.leader.election.enable}, a cluster gives up only the batches that all its replicas have lost. */
 @Tag("long")
 class OverlappingDamageTest {
-    private static final int LENGTH_AT = 8;
-    private static final int RECORD_COUNT_AT = 57;
-
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
@@ -52,18 +47,15 @@ class OverlappingDamageTest {
     /** Flips a bit in some batches, of which the log's last has the number 1. Returns the number of their records. */
     private static int damage(StoredLog log, int... batchesFromEnd) throws IOException {
         Path segment = log.segments().getLast();
-        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(segment));
-        List<Integer> positions = new ArrayList<>();
-        for (int at = 0; at < bytes.limit(); at += StoredLog.LEADER_EPOCH_AT + bytes.getInt(at + LENGTH_AT)) {
-            positions.add(at);
-        }
+        byte[] bytes = Files.readAllBytes(segment);
+        List<StoredLog.Batch> batches = StoredLog.batchesOf(segment);
         int records = 0;
-        for (int batch : batchesFromEnd) {
-            int at = positions.get(positions.size() - batch);
-            bytes.array()[at + StoredLog.RECORDS_AT] ^= 1;
-            records += bytes.getInt(at + RECORD_COUNT_AT);
+        for (int number : batchesFromEnd) {
+            StoredLog.Batch batch = batches.get(batches.size() - number);
+            bytes[batch.start() + StoredLog.RECORDS_AT] ^= 1;
+            records += (int) (batch.lastOffset() - batch.baseOffset() + 1);
         }
-        Files.write(segment, bytes.array());
+        Files.write(segment, bytes);
         return records;
     }
 }

@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * For tests: a small ext4 file system in an image file. A test can fill it up, or make its writes fail. Mounting needs
@@ -30,6 +31,11 @@ import java.util.concurrent.TimeUnit;
 public final class SmallDisk implements AutoCloseable {
     /** The reason to give for a skipped test. */
     public static final String MISSING = "skipped, since this machine does not permit mounting an ext4 file system";
+
+    public static final int BAD_SECTOR_BYTES = 4096;
+
+    /** In the output of {@code filefrag}: an extent's first and last block in the file, and its first block on the disk. */
+    private static final Pattern EXTENT = Pattern.compile("\\d+: +(\\d+)\\.\\. *(\\d+): +(\\d+)\\.\\.");
 
     private static final long COMMAND_TIMEOUT_S = 60;
     private static final int BLOCK_BYTES = 64 * 1024;
@@ -74,6 +80,45 @@ public final class SmallDisk implements AutoCloseable {
         String image = disk.image.toString();
         return disk.keptIf(run("mkfs.exfat", image)
                 && run("mount", "-t", "exfat-fuse", "-o", "loop", image, disk.folder.toString()));
+    }
+
+    /** Like {@link #mount}, with 256 MiB of btrfs, whose sectors can {@linkplain #breakSector break}. It needs btrfs-progs. */
+    public static Optional<SmallDisk> mountWithSectors(Path temporary) throws IOException {
+        SmallDisk disk = unformatted(temporary, 256 << 20);
+        String image = disk.image.toString();
+        // Without max_inline=0, a small file has no sector of its own.
+        return disk.keptIf(run("mkfs.btrfs", "-q", image)
+                && run("mount", "-o", "loop,max_inline=0", image, disk.folder.toString()));
+    }
+
+    /**
+     * Makes the sector at a position of a file unreadable until it is written again. The sector changes in the image, so
+     * that its checksum is wrong, and the kernel fails each read, mmap and sendfile of it with EIO.
+     */
+    public void breakSector(Path file, long position) throws IOException {
+        run("sync", "-f", folder.toString());
+        long place = placeInImage(file, position / BAD_SECTOR_BYTES);
+        try (RandomAccessFile device = new RandomAccessFile(image.toFile(), "rw")) {
+            device.seek(place);
+            int intact = device.read();
+            device.seek(place);
+            device.write(~intact);
+        }
+        // The first command evicts the file from the page cache, except for the pages that are in use at the moment.
+        Await.until(() -> run("dd", "if=" + file, "iflag=nocache", "count=0")
+                && !run("dd", "if=" + file, "iflag=skip_bytes", "skip=" + position, "bs=1", "count=1"));
+    }
+
+    private long placeInImage(Path file, long block) throws IOException {
+        long blockOfBtrfs = EXTENT.matcher(output("filefrag", "-v", "-b" + BAD_SECTOR_BYTES, file.toString()))
+                .results()
+                .filter(extent -> block <= Long.parseLong(extent.group(2)))
+                .map(extent -> Long.parseLong(extent.group(3)) + block - Long.parseLong(extent.group(1)))
+                .findFirst()
+                .orElseThrow();
+        String address = Long.toString(blockOfBtrfs * BAD_SECTOR_BYTES);
+        String mapping = output("btrfs-map-logical", "-l", address, "-b", "" + BAD_SECTOR_BYTES, image.toString());
+        return Long.parseLong(mapping.replaceFirst("(?s).* physical (\\d+) .*", "$1"));
     }
 
     /** Like {@link #mount}, for a thin volume. Only the blocks in use take room in its store, which can be filled. */
