@@ -26,6 +26,7 @@ final class SimulatedCluster implements AutoCloseable {
     private final ClusterClients clients = new ClusterClients(this);
     private final Operator operator = new Operator(this);
     private final Excuses excuses = new Excuses(this);
+    private final BitFlips flips = new BitFlips(this);
 
     /** Holds the store of tiered storage, for all nodes. */
     final SimulatedDisk bucketDisk = new SimulatedDisk(0);
@@ -134,6 +135,10 @@ final class SimulatedCluster implements AutoCloseable {
 
     SimulatedNetwork network() {
         return network;
+    }
+
+    BitFlips flips() {
+        return flips;
     }
 
     SimulatedBucket bucket() {

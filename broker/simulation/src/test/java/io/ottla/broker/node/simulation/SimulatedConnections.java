@@ -1,5 +1,6 @@
 package io.ottla.broker.node.simulation;
 
+import io.ottla.broker.mirror.source.SourceCluster;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
@@ -81,6 +82,7 @@ final class SimulatedConnections implements PeerCalls {
         private final PeerCall<R> call;
         private final int version;
         private final Consumer<Outcome<R>> then;
+        private SentRequest request;
         private boolean isStuck;
 
         Pending(PeerAddress node, PeerCall<R> call, Consumer<Outcome<R>> then) {
@@ -93,7 +95,7 @@ final class SimulatedConnections implements PeerCalls {
 
         void send() {
             open.add(this);
-            SentRequest request = new SentRequest(
+            request = new SentRequest(
                     SimulatedConnections.this,
                     call.api(),
                     version,
@@ -153,12 +155,20 @@ final class SimulatedConnections implements PeerCalls {
             }
             Runnable arrival = () -> {
                 if (isAwaited()) {
-                    R read = call.reader().read(new WireReader(bytes.flip()), version);
+                    ByteBuffer arrived = cluster.flips().pass(request, traffic(), address, bytes.flip());
+                    R read = call.reader().read(new WireReader(arrived), version);
                     // Another response may reuse the memory. A test fails if a log still needs these records.
-                    end(new Outcome.Answered<>(read, version, () -> Arrays.fill(bytes.array(), (byte) -1)));
+                    end(new Outcome.Answered<>(read, version, () -> Arrays.fill(arrived.array(), (byte) -1)));
                 }
             };
             unlessStuck(network.isTooLarge(port.address, address, bytes::capacity), () -> back(arrival));
+        }
+
+        private BitFlip.Traffic traffic() {
+            if (clientId.equals(SourceCluster.CLIENT_ID)) {
+                return BitFlip.Traffic.MIRROR;
+            }
+            return port.address < 0 ? BitFlip.Traffic.RAFT : BitFlip.Traffic.REPLICATION;
         }
 
         private void broken() {

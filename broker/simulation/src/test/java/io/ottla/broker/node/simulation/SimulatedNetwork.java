@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
@@ -37,6 +38,7 @@ final class SimulatedNetwork {
     private final Map<Integer, Long> fetchedBytes = new HashMap<>();
 
     private boolean isLossy;
+    private Optional<BitFlip> flip = Optional.empty();
 
     private final Set<ApiKey> toSwallow = EnumSet.noneOf(ApiKey.class);
 
@@ -179,9 +181,19 @@ final class SimulatedNetwork {
         isLossy = true;
     }
 
+    /** From now on, some responses have this damage, and no other. {@link BitFlips} does it. */
+    void flipBits(BitFlip damage) {
+        flip = Optional.of(damage);
+    }
+
+    Optional<BitFlip> flip() {
+        return flip;
+    }
+
     /** Ends all faults. */
     void heal() {
         isLossy = false;
+        flip = Optional.empty();
         mend();
     }
 
