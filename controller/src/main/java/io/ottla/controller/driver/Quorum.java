@@ -124,8 +124,6 @@ final class Quorum {
         if (ready.snapshotPiece().isPresent()) {
             add(ready.snapshotPiece().get(), nowMs);
         }
-        // The core counts a snapshot as committed at once. Until it is installed, that offset would cover the old log's
-        // end.
         files.follow(core);
         for (LogBatch batch : ready.append()) {
             log.append(batch, nowMs);
@@ -182,16 +180,18 @@ final class Quorum {
     }
 
     private void add(RaftMessage.SnapshotPiece piece, long nowMs) throws IOException {
-        if (snapshots.writePiece(piece)) {
-            MetadataReplay loaded = snapshots.read(piece.snapshot());
+        Optional<MetadataReplay> intact =
+                snapshots.writePiece(piece) ? snapshots.read(piece.snapshot()) : Optional.empty();
+        if (intact.isPresent()) {
+            MetadataReplay loaded = intact.get();
             log.expectSnapshot();
             snapshots.install(piece.snapshot(), nowMs);
             log.restartAt(piece.snapshot(), nowMs);
             activity.followed(0, log.nextOffset());
-            installed = Optional.of(loaded);
+            installed = intact;
             // A snapshot names no static voters. They count again, even if the replaced log had raised kraft.version.
             history = loaded.quorum().latest().kraftVersion() > 0 ? loaded.quorum() : history.truncatedTo(0);
-            step(new RaftInput.KnownVoters(VoterHistory.of(voters())), nowMs);
+            step(new RaftInput.Installed(piece.snapshot(), VoterHistory.of(voters())), nowMs);
         }
     }
 

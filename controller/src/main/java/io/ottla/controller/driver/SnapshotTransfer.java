@@ -8,12 +8,17 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Transfers snapshots of the metadata, piece by piece. The leader reads the pieces from a file. A follower writes them
  * to a new file. Owned by the controller's thread.
  */
 final class SnapshotTransfer {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotTransfer.class);
     private static final int PIECE_BYTES_MAX = 1 << 20;
 
     private final Disk disk;
@@ -23,6 +28,12 @@ final class SnapshotTransfer {
 
     /** The snapshot that has arrived only in part. */
     private Optional<OffsetAndEpoch> unfinished = Optional.empty();
+
+    /** The checksum of the pieces that have arrived. */
+    private final CRC32C arrived = new CRC32C();
+
+    /** The checksum of the last snapshot that arrived damaged. */
+    private OptionalLong damaged = OptionalLong.empty();
 
     SnapshotTransfer(Disk disk, MetadataFolder folder, SnapshotStore store, String clusterId) {
         this.disk = disk;
@@ -62,7 +73,9 @@ final class SnapshotTransfer {
         try (DiskFile file = disk.open(folder.unfinishedSnapshot(piece.snapshot()), Disk.Mode.CREATE)) {
             if (piece.position() == 0) {
                 file.truncate(0);
+                arrived.reset();
             }
+            arrived.update(piece.bytes().duplicate());
             long end = piece.position() + piece.bytes().remaining();
             file.write(piece.position(), piece.bytes().duplicate());
             // The descriptor of the last piece might miss that the writeback of this one has failed.
@@ -75,14 +88,25 @@ final class SnapshotTransfer {
      * Reads a snapshot that is complete but not installed yet. The returned replay can continue with the log after the
      * snapshot.
      *
-     * @throws IOException when the snapshot is damaged; do not install it then
+     * @return empty if the snapshot is damaged, and must be fetched again
+     * @throws IOException when the same damaged bytes have arrived twice, so that the network is not the cause
      */
-    MetadataReplay read(OffsetAndEpoch id) throws IOException {
+    Optional<MetadataReplay> read(OffsetAndEpoch id) throws IOException {
         MetadataReplay replay = new MetadataReplay(clusterId);
         replay.snapshotBegins(id);
-        new CheckpointFiles(disk).read(folder.unfinishedSnapshot(id), replay);
+        try {
+            new CheckpointFiles(disk).read(folder.unfinishedSnapshot(id), replay);
+        } catch (CheckpointFiles.DamagedException damage) {
+            if (damaged.equals(OptionalLong.of(arrived.getValue()))) {
+                throw damage;
+            }
+            damaged = OptionalLong.of(arrived.getValue());
+            LOG.warn("The metadata snapshot from the active controller is fetched again: {}", damage.getMessage());
+            return Optional.empty();
+        }
         replay.snapshotEnds(id);
-        return replay;
+        damaged = OptionalLong.empty();
+        return Optional.of(replay);
     }
 
     /** Gives a complete snapshot its final file name. */

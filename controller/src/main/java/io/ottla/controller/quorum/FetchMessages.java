@@ -143,18 +143,42 @@ public final class FetchMessages {
             RaftMessage.Fetch fetch, LeaderAndEpoch leader, FetchResponse.PartitionData partition) {
         FetchResponse.EpochEndOffset diverging = partition.divergingEpoch();
         FetchResponse.SnapshotId snapshot = partition.snapshotId();
+        Optional<String> flaw = flawOf(fetch, leader, partition);
+        if (flaw.isPresent()) {
+            return new Reply.Failed(flaw.get());
+        }
         if (diverging.epoch() >= 0) {
             OffsetAndEpoch end = new OffsetAndEpoch(diverging.endOffset(), diverging.epoch());
             return new Reply.Answered(new RaftMessage.Diverging(leader.epoch(), leader.leaderId(), end));
         }
-        if (snapshot.epoch() >= 0 && snapshot.endOffset() >= 0) {
+        if (snapshot.epoch() >= 0) {
             OffsetAndEpoch id = new OffsetAndEpoch(snapshot.endOffset(), snapshot.epoch());
             return new Reply.Answered(new RaftMessage.SnapshotFirst(leader.epoch(), leader.leaderId(), id));
         }
-        if (snapshot.epoch() >= 0 || snapshot.endOffset() >= 0) {
-            return new Reply.Failed("it named a snapshot without its " + (snapshot.epoch() < 0 ? "epoch" : "offset"));
-        }
         return FetchedBatches.read(fetch, leader, partition);
+    }
+
+    /** Names a number that no leader can have sent in a response without an error. */
+    private static Optional<String> flawOf(
+            RaftMessage.Fetch fetch, LeaderAndEpoch leader, FetchResponse.PartitionData partition) {
+        FetchResponse.EpochEndOffset diverging = partition.divergingEpoch();
+        FetchResponse.SnapshotId snapshot = partition.snapshotId();
+        if (leader.epoch() != fetch.epoch()) {
+            return Optional.of("it accepted a fetch of another epoch than its own");
+        }
+        if (partition.highWatermark() < UNKNOWN_OFFSET) {
+            return Optional.of("it sent a negative high watermark");
+        }
+        if ((snapshot.epoch() < 0) != (snapshot.endOffset() < 0)) {
+            return Optional.of("it named a snapshot without its " + (snapshot.epoch() < 0 ? "epoch" : "offset"));
+        }
+        if ((diverging.epoch() < 0) != (diverging.endOffset() < 0)) {
+            return Optional.of("it named only a part of the point at which the logs diverge");
+        }
+        OffsetAndEpoch end = fetch.logEnd();
+        boolean isBeforeEnd = diverging.epoch() < end.epoch()
+                || (diverging.epoch() == end.epoch() && diverging.endOffset() < end.offset());
+        return isBeforeEnd ? Optional.empty() : Optional.of("it says that the logs diverge after this log's end");
     }
 
     /** The response that refuses the whole request. */

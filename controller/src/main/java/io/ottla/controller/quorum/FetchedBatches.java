@@ -1,6 +1,7 @@
 package io.ottla.controller.quorum;
 
 import io.ottla.controller.driver.LogBatches;
+import io.ottla.controller.image.OffsetAndEpoch;
 import io.ottla.controller.raft.LogBatch;
 import io.ottla.controller.raft.RaftMessage;
 import io.ottla.wire.io.BufferRecords;
@@ -33,7 +34,7 @@ final class FetchedBatches {
         List<LogBatch> batches;
         try {
             batches = partition.records() instanceof BufferRecords records
-                    ? upToEpoch(leader.epoch(), fromOffset, LogBatches.split(records.buffer()))
+                    ? upToEpoch(leader.epoch(), fetch.logEnd(), LogBatches.split(records.buffer()))
                     : List.of();
         } catch (MalformedMessage e) {
             return new Reply.Failed("it sent damaged records: " + e.getMessage());
@@ -53,19 +54,24 @@ final class FetchedBatches {
      * Leaves out batches of epochs after {@code leaderEpoch}. A response has such batches if the leader was replaced
      * while it read its log. The next leader sends them again.
      */
-    private static List<LogBatch> upToEpoch(int leaderEpoch, long fromOffset, List<LogBatch> all) {
+    private static List<LogBatch> upToEpoch(int leaderEpoch, OffsetAndEpoch logEnd, List<LogBatch> all) {
         List<LogBatch> batches = new ArrayList<>();
-        long nextOffset = fromOffset;
+        long nextOffset = logEnd.offset();
+        int lastEpoch = logEnd.epoch();
         for (LogBatch batch : all) {
             if (batch.baseOffset() != nextOffset || batch.endOffset() <= nextOffset) {
                 throw new MalformedMessage(
                         "the batch at offset " + batch.baseOffset() + " does not follow on " + nextOffset);
+            }
+            if (batch.epoch() < lastEpoch) {
+                throw new MalformedMessage("the epoch of the batch at offset " + nextOffset + " goes back");
             }
             if (batch.epoch() > leaderEpoch) {
                 return batches;
             }
             batches.add(batch);
             nextOffset = batch.endOffset();
+            lastEpoch = batch.epoch();
         }
         return batches;
     }

@@ -117,9 +117,18 @@ public sealed interface RaftInput {
     }
 
     /**
-     * These voters replace all that the member knows. This is the next event after the member has installed a snapshot.
-     * It also comes when the member, as the leader, has written the static voters to the log.
+     * The leader's snapshot was intact, and has replaced the log. This is the next event after the snapshot's last piece.
+     *
+     * @param voters the voters that replace all that the member knows
      */
+    record Installed(OffsetAndEpoch snapshot, VoterHistory voters) implements RaftInput {
+        @Override
+        public void passTo(Receivers receivers, long nowMs) {
+            receivers.replication().installed(snapshot, voters);
+        }
+    }
+
+    /** The member, as the leader, has written the static voters to the log. These voters replace all that it knows. */
     record KnownVoters(VoterHistory voters) implements RaftInput {
         @Override
         public void passTo(Receivers receivers, long nowMs) {

@@ -10,8 +10,8 @@ import java.util.OptionalLong;
  *
  * @param electionState the state to write to disk before anything else
  * @param truncateTo the new end of the log. The leader lacks the records after it
- * @param snapshotPiece the bytes to write to the snapshot's file. After the last piece, the snapshot replaces all
- *     records in the log
+ * @param snapshotPiece the bytes to write to the snapshot's file. After the last piece, the caller checks the
+ *     snapshot, replaces all records in the log by it, and passes {@link RaftInput.Installed} to the core
  * @param append batches from the leader to add to the log. Once they are on disk, the caller passes {@link
  *     RaftInput.Durable} to the core
  * @param epochStart the record to append to the log, because the member has become leader

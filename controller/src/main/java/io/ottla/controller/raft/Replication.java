@@ -134,10 +134,18 @@ final class Replication {
         hasFetched(peer, nowMs);
         if (position >= piece.size()) {
             download = Optional.empty();
-            member.log = LogView.after(piece.snapshot());
-            durableOffset = member.log.endOffset();
-            raiseHighWatermark(durableOffset);
+            // The log stays until the caller has checked the snapshot. If that is damaged, the follower fetches anew.
+            member.pause(peer, nowMs);
         }
+    }
+
+    /** Replaces the log by a snapshot that has arrived intact. */
+    void installed(OffsetAndEpoch snapshot, VoterHistory voters) {
+        member.log = LogView.after(snapshot);
+        member.voterHistory = voters;
+        member.peers.clear();
+        durableOffset = member.log.endOffset();
+        raiseHighWatermark(durableOffset);
     }
 
     /** Ends the download, since the leader no longer has the snapshot. */

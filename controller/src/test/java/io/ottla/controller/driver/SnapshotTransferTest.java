@@ -10,6 +10,7 @@ import io.ottla.storage.disk.sim.SimulatedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,7 +47,7 @@ final class SnapshotTransferTest {
     void aCompleteSnapshotIsFoundAtTheNextStart() throws IOException {
         assertThat(transfer.writePiece(piece(0, snapshot()))).isTrue();
 
-        assertThat(transfer.read(ID).snapshot().applied()).isEqualTo(new OffsetAndEpoch(99, 5));
+        assertThat(transfer.read(ID).orElseThrow().snapshot().applied()).isEqualTo(new OffsetAndEpoch(99, 5));
         transfer.install(ID, 0);
         assertThat(SnapshotStore.open(disk, folder).latest()).contains(ID);
     }
@@ -54,14 +55,30 @@ final class SnapshotTransferTest {
     /** If the damaged snapshot had the name of a complete snapshot, every later start would fail. */
     @Test
     void aDamagedSnapshotIsNotFoundAtTheNextStart() throws IOException {
-        ByteBuffer damaged = snapshot();
-        damaged.put(65, (byte) ~damaged.get(65));
-        assertThat(transfer.writePiece(piece(0, damaged))).isTrue();
+        assertThat(transfer.writePiece(piece(0, damagedAt(65)))).isTrue();
+
+        assertThat(transfer.read(ID)).isEmpty();
+
+        assertThat(SnapshotStore.open(disk, folder).latest()).isEmpty();
+    }
+
+    @Test
+    void onlyTheSameDamageTwiceIsAnError() throws IOException {
+        for (int position : List.of(65, 66)) {
+            transfer.writePiece(piece(0, damagedAt(position)));
+            assertThat(transfer.read(ID)).isEmpty();
+        }
+
+        transfer.writePiece(piece(0, damagedAt(66)));
 
         assertThatThrownBy(() -> transfer.read(ID))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("damaged");
-        assertThat(SnapshotStore.open(disk, folder).latest()).isEmpty();
+    }
+
+    private static ByteBuffer damagedAt(int position) {
+        ByteBuffer bytes = snapshot();
+        return bytes.put(position, (byte) ~bytes.get(position));
     }
 
     @Test

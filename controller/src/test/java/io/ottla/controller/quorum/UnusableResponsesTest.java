@@ -152,4 +152,33 @@ class UnusableResponsesTest {
         assertThat(((RaftMessage.SnapshotPiece) ((Reply.Answered) reply).answer()).bytes())
                 .isEqualTo(ByteBuffer.wrap(new byte[] {1, 2}));
     }
+
+    @Test
+    void aBatchWhoseEpochGoesBackIsAFailure() {
+        assertThat(read(batch(120, 5))).isInstanceOf(Reply.Failed.class);
+        assertThat(read(together(batch(120, 7), batch(121, 6)))).isInstanceOf(Reply.Failed.class);
+    }
+
+    /** The follower's log ends at offset 120 in epoch 6. */
+    @ParameterizedTest
+    @CsvSource({"6, 119, true", "5, 300, true", "6, 120, false", "7, 100, false", "6, -100, false", "-6, 100, false"})
+    void logsCanDivergeOnlyBeforeTheFollowersEnd(int epoch, long offset, boolean isPossible) {
+        RaftMessage.Answer diverging = new RaftMessage.Diverging(8, LEADER, new OffsetAndEpoch(offset, epoch));
+
+        assertThat(sent(diverging)).isInstanceOf(isPossible ? Reply.Answered.class : Reply.Failed.class);
+    }
+
+    @Test
+    void recordsFromALeaderOfAnotherEpochAreAFailure() {
+        assertThat(sent(new RaftMessage.Records(9, LEADER, 120, 115, 0, List.of()))).isInstanceOf(Reply.Failed.class);
+    }
+
+    @Test
+    void aNegativeHighWatermarkIsAFailure() {
+        assertThat(sent(new RaftMessage.Records(8, LEADER, 120, -2, 0, List.of()))).isInstanceOf(Reply.Failed.class);
+    }
+
+    private static Reply sent(RaftMessage.Answer answer) {
+        return FetchMessages.read(FETCH, FetchMessages.response(QUORUM, 18, FETCH, answer));
+    }
 }

@@ -283,7 +283,7 @@ final class SimulatedMember {
         ready.truncateTo().ifPresent(end -> truncate((int) end));
         List<Envelope> messages = new ArrayList<>();
         if (ready.snapshotPiece().isPresent() && takePiece(ready.snapshotPiece().get())) {
-            messages.addAll(step(new RaftInput.KnownVoters(VoterHistory.of(voters().latest())), nowMs));
+            messages.addAll(step(new RaftInput.Installed(snapshot, VoterHistory.of(voters().latest())), nowMs));
         }
         for (LogBatch batch : ready.append()) {
             int voters = batch.voters().map(Entry::bits).orElse(0);

@@ -6,8 +6,11 @@ import io.ottla.controller.decide.TopicNames;
 import io.ottla.controller.image.ClusterImage;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -22,15 +25,29 @@ public record ChosenNames(List<String> sources, Supplier<ClusterImage> images) {
         Set<String> chosen = new HashSet<>();
         for (String source : sources) {
             MirrorChoice choice = MirrorChoice.of(source, images.get().configs().ofCluster());
+            Iterator<String> left = names.stream()
+                    .filter(name -> TopicNames.validate(name).isEmpty())
+                    .iterator();
             try {
-                names.stream()
-                        .filter(name -> TopicNames.validate(name).isEmpty())
-                        .filter(choice.wantedTopics())
-                        .forEach(chosen::add);
-            } catch (BoundedPattern.Unusable unusable) {
-                // The further names could be as hard. If the source has such a topic too, the keeper reports that.
+                addMatches(left, choice.wantedTopics(), chosen);
+            } catch (BoundedPattern.Unusable invalid) {
+                // The keeper reports the pattern.
             }
         }
         return chosen;
+    }
+
+    /**
+     * The names after one that is too hard for the pattern could be as hard. So they are not matched, but kept for this
+     * request. The hard name itself is free, so that it does not hold up the client's next request.
+     */
+    private static void addMatches(Iterator<String> names, Predicate<String> isWanted, Set<String> chosen) {
+        try {
+            while (names.hasNext()) {
+                Optional.of(names.next()).filter(isWanted).ifPresent(chosen::add);
+            }
+        } catch (BoundedPattern.Unusable tooHard) {
+            names.forEachRemaining(chosen::add);
+        }
     }
 }

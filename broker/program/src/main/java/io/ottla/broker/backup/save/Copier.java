@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -144,28 +145,46 @@ final class Copier {
                 >= job.limits().doubtMs();
     }
 
-    /** Asks for an offset of the tasks that are at this step. Returns false if their leader is silent. */
+    /**
+     * Asks for an offset of the tasks that are at this step. Returns false if their leader is silent.
+     *
+     * <p>No checksum covers the offset, and a wrong one would leave records out of the backup. So the leader is asked
+     * twice, and the task gets the lower start or the higher end.
+     */
     private boolean list(List<LogTask> led, LogTask.Step step, long timestamp, ObjLongConsumer<LogTask> then) {
         for (List<LogTask> some : Parts.ofAtMost(
                 LISTED_PARTITIONS_MAX,
                 led.stream().filter(task -> task.step() == step).toList())) {
             Map<TopicPartition, Integer> epochs = new LinkedHashMap<>();
             some.forEach(task -> epochs.put(task.name, task.leader().epoch()));
-            var offsets = askLeader(led, PartitionReads.request(epochs, timestamp), ListOffsetsResponse.class)
+            ApiMessage request = PartitionReads.request(epochs, timestamp);
+            var first = askLeader(led, request, ListOffsetsResponse.class).map(PartitionReads::offsetsIn);
+            var second = first.flatMap(any -> askLeader(led, request, ListOffsetsResponse.class))
                     .map(PartitionReads::offsetsIn);
-            if (offsets.isEmpty()) {
+            if (second.isEmpty()) {
                 return false;
             }
             for (LogTask task : some) {
-                Reply<Long> reply = offsets.get().get(task.name);
-                if (reply != null && reply.isOk() && reply.value() >= 0) {
-                    then.accept(task, reply.value());
-                } else {
-                    task.refused(reply == null || reply.isOk() ? ErrorCode.OFFSET_NOT_AVAILABLE : reply.error());
+                OptionalLong earlier = offsetFor(task, first.orElseThrow());
+                OptionalLong later = earlier.isPresent() ? offsetFor(task, second.get()) : earlier;
+                if (later.isPresent() && later.getAsLong() < earlier.getAsLong()) {
+                    task.setBack("its leader's offsets go back");
+                } else if (later.isPresent()) {
+                    then.accept(task, (step == LogTask.Step.LOCATE ? earlier : later).getAsLong());
                 }
             }
         }
         return true;
+    }
+
+    /** Empty after an error, of which the task is told. */
+    private static OptionalLong offsetFor(LogTask task, Map<TopicPartition, Reply<Long>> offsets) {
+        Reply<Long> reply = offsets.get(task.name);
+        if (reply != null && reply.isOk() && reply.value() >= 0) {
+            return OptionalLong.of(reply.value());
+        }
+        task.refused(reply == null || reply.isOk() ? ErrorCode.OFFSET_NOT_AVAILABLE : reply.error());
+        return OptionalLong.empty();
     }
 
     /** Fetches while the answers have records. Returns false if the leader is silent. */

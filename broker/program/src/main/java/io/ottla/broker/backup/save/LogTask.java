@@ -78,6 +78,9 @@ final class LogTask {
     private long emptySinceMs;
     private int restarts;
 
+    /** The base offset of the last batch that was left for the next response to confirm; -1 if there is none. */
+    private long doubtedOffset = -1;
+
     LogTask(TopicFacts topic, int partition, Optional<SavedLog> saved, Tally tally) {
         this.topic = topic;
         this.name = new TopicPartition(topic.name(), partition);
@@ -231,10 +234,16 @@ final class LogTask {
         boolean isFirstAnswer = copy.isEmpty();
         long fromOffset = copy.nextOffset();
         List<ByteBuffer> batches = new ArrayList<>();
+        boolean followsTaken = false;
         try {
             for (BatchCursor cursor = new BatchCursor(records); fetches() && cursor.advance(); ) {
                 RecordBatch batch = checked(cursor.batch(), answer.highWatermark());
-                if (isNext(batch) && passesGapBefore(batch, answer.highWatermark(), isFirstAnswer, nowMs)) {
+                boolean isNext = isNext(batch);
+                if (isNext && doubts(batch, followsTaken && endsBeforeNext(batch, records, cursor.remaining()))) {
+                    break;
+                }
+                followsTaken = isNext && passesGapBefore(batch, answer.highWatermark(), isFirstAnswer, nowMs);
+                if (followsTaken) {
                     // A log may start within a batch.
                     fromOffset = Math.min(fromOffset, batch.baseOffset());
                     batches.add(batch.bytes());
@@ -250,6 +259,7 @@ final class LogTask {
         }
         if (step == Step.COPY
                 && endOffset() >= answer.highWatermark()
+                && answer.lastStableOffset() <= answer.highWatermark()
                 && answer.lastStableOffset() > answer.logStartOffset()) {
             copy.settleBelow(answer.lastStableOffset());
             endIfComplete();
@@ -265,6 +275,25 @@ final class LogTask {
             throw new MalformedMessage("its CRC or its offset is wrong");
         }
         return batch;
+    }
+
+    private static boolean endsBeforeNext(RecordBatch batch, ByteBuffer records, int bytesAfter) {
+        return bytesAfter >= Long.BYTES && batch.nextOffset() <= records.getLong(records.limit() - bytesAfter);
+    }
+
+    /**
+     * True if a batch must wait for a second response. The CRC leaves out the offset, so a gap in a log without
+     * compaction may be damage from the network.
+     *
+     * @param fitsNeighbours true if the batches before and after this batch leave room for it
+     */
+    private boolean doubts(RecordBatch batch, boolean fitsNeighbours) {
+        long offset = batch.baseOffset();
+        if (compacts() || offset <= copy.nextOffset() || fitsNeighbours || offset == doubtedOffset) {
+            return false;
+        }
+        doubtedOffset = offset;
+        return true;
     }
 
     /** Compares a batch with the copy's end. Returns true if it is new, and continues the copy. */

@@ -33,7 +33,7 @@ public final class MirrorStatus {
     private final Map<String, List<MirrorCluster.Topic>> bySource = new TreeMap<>();
     private final Map<String, List<PartitionReport>> byTopic = new HashMap<>();
 
-    private MirrorStatus(List<MirrorCluster.Topic> topics, Survey survey) {
+    MirrorStatus(List<MirrorCluster.Topic> topics, Survey survey) {
         this.survey = survey;
         survey.byBroker().values().stream().flatMap(List::stream).forEach(report -> topicsOf(report.name()));
         topics.forEach(topic -> topicsOf(topic.mirror().source().name()).add(topic));

@@ -93,6 +93,26 @@ class LogTaskTest {
     }
 
     @Test
+    void aGapInALogWithoutCompactionNeedsASecondResponse() {
+        beginRun(0, 9);
+
+        answer(9, batch(0, "a"), batch(5, "b"));
+        assertThat(task.toSaved().endOffset()).isEqualTo(1);
+
+        answer(9, batch(5, "b"));
+        assertThat(task.toSaved().endOffset()).isEqualTo(6);
+    }
+
+    @Test
+    void aBatchWhoseOffsetIsTooLowIsNotSkipped() {
+        beginRun(0, 9);
+
+        answer(9, batch(0, "a"), batch(0, "at offset 1"), batch(2, "c"), batch(3, "d"));
+
+        assertThat(task.toSaved().endOffset()).isEqualTo(1);
+    }
+
+    @Test
     void aCompactedCopyReachesTheRecordsThatHaveReplacedOthers() {
         policy = "compact";
         beginRun(0, 2);

@@ -9,6 +9,7 @@ import io.ottla.controller.QuorumMember;
 import io.ottla.controller.QuorumNetwork;
 import io.ottla.controller.VoterChange;
 import io.ottla.controller.decide.ApiError;
+import io.ottla.controller.quorum.Confirmation;
 import io.ottla.controller.quorum.KnownQuorum;
 import io.ottla.controller.quorum.Reply;
 import io.ottla.controller.quorum.VoteMessages;
@@ -192,10 +193,22 @@ public final class QuorumConnections implements QuorumNetwork {
             leaderWatch.ifPresent(watch -> watch.follow(node, member));
         }
         PeerCall<Reply> call = QuorumCalls.of(quorum(), message.peer(), request, inbound.foundLeader(), requestMs);
+        call(message, node, call, Optional.empty());
+    }
+
+    /** @param doubted an earlier response to this call, which awaits its {@link Confirmation} */
+    private void call(Envelope message, PeerAddress node, PeerCall<Reply> call, Optional<RaftMessage.Answer> doubted) {
+        RaftMessage.Request request = (RaftMessage.Request) message.message();
         peers.call(node, call, outcome -> {
             if (outcome instanceof Outcome.Answered<Reply> answered
                     && answered.response() instanceof Reply.Answered reply) {
-                answered(message, node, reply.answer());
+                if (doubted.isPresent() && Confirmation.confirms(reply.answer(), doubted.get())) {
+                    answered(message, node, doubted.get());
+                } else if (Confirmation.isNeeded(quorum().leader(), request, reply.answer())) {
+                    call(message, node, call, Optional.of(reply.answer()));
+                } else {
+                    answered(message, node, reply.answer());
+                }
             } else {
                 failed(message, node, outcome);
                 if (request instanceof RaftMessage.Vote vote && vote.isPreVote() && isInLog(message.peer())) {

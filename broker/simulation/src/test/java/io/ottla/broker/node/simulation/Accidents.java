@@ -46,6 +46,7 @@ final class Accidents {
         SILENCE(1),
         BLOCKED_PORT(2),
         WRONG_MTU(2),
+        FLIPPED_BITS(3),
         FULL_DISK(1),
         OUT_OF_FILES(2),
         SLOW_READERS(1),
@@ -118,6 +119,7 @@ final class Accidents {
             case SILENCE -> silence();
             case BLOCKED_PORT -> new LinkFaults(cluster).accident(victim.id);
             case WRONG_MTU -> new LinkFaults(cluster).wrongMtu(victim.id);
+            case FLIPPED_BITS -> cluster.flips().accident(victim);
             case FULL_DISK -> fillDisk();
             case OUT_OF_FILES -> new Shortages(cluster, victim).outOfFiles();
             case SLOW_READERS -> new Shortages(cluster, victim).slowReaders();

@@ -95,6 +95,7 @@ final class BackupCommands implements AutoCloseable {
                 call.api().id(), new WireReader(Encoder.encode(call.newest(), version)), version);
         try {
             ApiMessage answer = command.send(brokerId, new BrokerCalls.Call(call.api(), copy, call.mayRepeat()));
+            cluster.flips().damage(BitFlip.Traffic.BACKUP, 0, answer);
             if (!cluster.bucket().faults().isEmpty() && cluster.random().nextInt(50) == 0) {
                 throw new IOException("the answer is lost");
             }

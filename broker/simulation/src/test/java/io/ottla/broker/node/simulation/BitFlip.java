@@ -27,7 +27,8 @@ record BitFlip(Traffic traffic, ResponseField field, Bits bits) {
         REPLICATION,
         /** A voter or an observer of the metadata log. */
         RAFT,
-        MIRROR
+        MIRROR,
+        BACKUP
     }
 
     enum Bits {
@@ -41,7 +42,7 @@ record BitFlip(Traffic traffic, ResponseField field, Bits bits) {
         }
     }
 
-    /** The flips that must do no harm. {@code docs/guarantees.md} lists those that a node cannot detect. */
+    /** The flips that must do no harm. {@code docs/security.md} lists those that a node cannot detect. */
     static List<BitFlip> harmless(Traffic traffic) {
         return switch (traffic) {
             case REPLICATION ->
@@ -68,6 +69,7 @@ record BitFlip(Traffic traffic, ResponseField field, Bits bits) {
                         traffic,
                         List.of(LOG_START, HIGH_WATERMARK, LISTED_OFFSET, BASE_OFFSET),
                         List.of(LAST_STABLE_OFFSET, BATCH_EPOCH));
+            case BACKUP -> flips(traffic, List.of(LISTED_OFFSET), List.of());
         };
     }
 

@@ -10,7 +10,6 @@ import io.ottla.wire.message.OffsetForLeaderEpochResponse;
 import io.ottla.wire.message.VoteResponse;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,8 +23,7 @@ final class BitFlips {
     private static final int FLIPPED_ONE_IN = 2;
     private static final int INTACT_AFTER_FLIP = 3;
 
-    /** A flip harms no node for long, so this only covers the requests that were under way. */
-    private static final int WRITES_WITHIN_MS = 6_000;
+    private static final int WRITES_WITHIN_MS = 15_000;
 
     private final SimulatedCluster cluster;
 
@@ -53,7 +51,7 @@ final class BitFlips {
 
     /** Flips bits within the cluster. */
     void strike() {
-        beginAny(cluster.anyOf(List.of(BitFlip.Traffic.REPLICATION, BitFlip.Traffic.RAFT)));
+        beginAny(BitFlip.Traffic.RAFT);
     }
 
     /** Flips bits while a node loses its power and returns. Returns the time until writes must go on. */
@@ -74,28 +72,33 @@ final class BitFlips {
 
     /** Returns the bytes of a response as they reach the address {@code receiver}. */
     ByteBuffer pass(SentRequest request, BitFlip.Traffic traffic, int receiver, ByteBuffer bytes) {
-        Optional<BitFlip> flip = cluster.network().flip();
-        if (flip.isEmpty() || flip.get().traffic() != traffic) {
-            return bytes;
-        }
-        Optional<ApiMessage> response = read(request, bytes.duplicate());
+        Optional<ApiMessage> response = flipOf(traffic).flatMap(any -> read(request, bytes.duplicate()));
         if (response.isEmpty()) {
             return bytes;
         }
-        flip.get().field().placesIn(response.get()).forEach((partition, places) -> {
-            if (!places.isEmpty() && isDue(new Subject(receiver, partition))) {
-                ResponseField.Place place = cluster.anyOf(places);
-                int bit = flip.get().bits().any(place.bits(), cluster.random());
-                cluster.log()
-                        .trace("address %d gets %s of %s with bit %d of %d flipped"
-                                .formatted(receiver, flip.get().field(), partition, bit, place.value()));
-                place.flip(bit);
-                count++;
-            }
-        });
+        damage(traffic, receiver, response.get());
         ByteBuffer changed = ByteBuffer.allocate(response.get().size(request.version()));
         response.get().write(new WireWriter(changed), request.version());
         return changed.flip();
+    }
+
+    /** Changes a response on its way to the address {@code receiver}. The sender must not share its memory. */
+    void damage(BitFlip.Traffic traffic, int receiver, ApiMessage response) {
+        flipOf(traffic).ifPresent(flip -> flip.field().placesIn(response).forEach((partition, places) -> {
+            if (!places.isEmpty() && isDue(new Subject(receiver, partition))) {
+                ResponseField.Place place = cluster.anyOf(places);
+                int bit = flip.bits().any(place.bits(), cluster.random());
+                cluster.log()
+                        .trace("address %d gets %s of %s with bit %d of %d flipped"
+                                .formatted(receiver, flip.field(), partition, bit, place.value()));
+                place.flip(bit);
+                count++;
+            }
+        }));
+    }
+
+    private Optional<BitFlip> flipOf(BitFlip.Traffic traffic) {
+        return cluster.network().flip().filter(flip -> flip.traffic() == traffic);
     }
 
     private boolean isDue(Subject subject) {

@@ -103,6 +103,7 @@ final class ClusterFaults {
         add(1, () -> network.cut(cluster.anyOf(addressesOfNodes()), cluster.anyOf(addressesOfNodes())));
         if (cluster.plan().nodes() > 1) {
             onHost(2, new LinkFaults(cluster)::strike);
+            add(2, cluster.flips()::strike);
         }
         onNode(1, "isolation", node -> isolate(random.nextBoolean() ? List.of(node.id) : List.of(node.id, -node.id)));
         // The controller goes on deciding until it notices.

@@ -2,6 +2,8 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.backup.format.SavedLog;
+import io.ottla.broker.backup.save.Backup;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.List;
@@ -43,6 +45,38 @@ class FlippedBitsTest {
         assertThat(seeds.sum(FlippedBitsTest::betweenSites)).as("the flipped bits").isPositive();
     }
 
+    /** A run may fail, for it waits in vain for an end that is too high. */
+    @Test
+    @Seeded(20)
+    void aBackupThatSucceedsHasAllRecords(Seeds seeds) {
+        assertThat(seeds.sum(FlippedBitsTest::ofBackups)).as("the runs that succeeded").isPositive();
+    }
+
+    private static int ofBackups(long seed) {
+        ClusterPlan plan = new ClusterPlan(Pace.HURRIED, ClusterPlan.VOTERS, 2, Set.of());
+        try (SimulatedCluster cluster = new SimulatedCluster(plan, new SplittableRandom(seed));
+                BackupCommands commands = new BackupCommands(cluster)) {
+            cluster.found();
+            cluster.run(ISOLATED_MS);
+            cluster.clients().stopWriting();
+            cluster.run(ISOLATED_MS);
+            cluster.flips().begin(flipOf(BitFlip.Traffic.BACKUP, seed));
+            int succeeded = 0;
+            for (int round = 0; round < 2 * ROUNDS; round++) {
+                commands.create(Backup.Order.ALL);
+                cluster.runUntil("the run has ended", 10 * PATIENCE_MS, commands::isIdle);
+                if (commands.hasSucceeded()) {
+                    succeeded++;
+                    List<SavedLog> logs = commands.points().getLast().topics().getFirst().logs();
+                    assertThat(logs).extracting(SavedLog::startOffset).containsOnly(0L);
+                    assertThat(logs.stream().map(SavedLog::endOffset))
+                            .isEqualTo(cluster.checks().all().stream().filter(records -> records.id.topic().equals(ClusterClients.PLAIN)).map(CommittedRecords::end).toList());
+                }
+            }
+            return succeeded;
+        }
+    }
+
     private static BitFlip flipOf(BitFlip.Traffic traffic, long seed) {
         List<BitFlip> flips = BitFlip.harmless(traffic);
         return flips.get(Math.floorMod(seed - 1, flips.size()));
@@ -66,7 +100,6 @@ class FlippedBitsTest {
             assertThat(cluster.metadata().image().applied().epoch())
                     .as("the epoch of the metadata log")
                     .isLessThan(100);
-            System.out.println("COUNT " + flip + " " + cluster.flips().count());
             return cluster.flips().count();
         } catch (AssertionError | RuntimeException failure) {
             throw new AssertionError(flip + ": " + failure.getMessage(), failure);
@@ -113,7 +146,6 @@ class FlippedBitsTest {
                         .as("the start of %s", id)
                         .allMatch(node -> node.partition(id).log().logStartOffset() == 0);
             }
-            System.out.println("COUNT " + flip + " " + sites.source.flips().count());
             return sites.source.flips().count();
         } catch (AssertionError | RuntimeException failure) {
             throw new AssertionError(flip + ": " + failure.getMessage(), failure);

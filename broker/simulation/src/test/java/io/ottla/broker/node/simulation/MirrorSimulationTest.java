@@ -100,6 +100,7 @@ class MirrorSimulationTest {
             ClusterFaults ofSource = new ClusterFaults(sites.source, atSource);
             ClusterFaults ofMirror = new ClusterFaults(sites.mirror, atMirror);
             ofSource.add(3, sites::cutLink);
+            ofSource.add(4, () -> sites.source.flips().beginAny(BitFlip.Traffic.MIRROR));
             ofMirror.add(1, () -> promotion.ifPresent(interrupted -> begin(course == Course.PLANNED_IN_THE_STORM)));
             int promotedAt = course == Course.PLANNED_AFTER_THE_STORM ? -1 : random.nextInt(STORM_STEPS);
             for (int step = 0; step < STORM_STEPS; step++) {

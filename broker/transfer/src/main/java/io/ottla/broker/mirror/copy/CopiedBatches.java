@@ -38,6 +38,9 @@ final class CopiedBatches {
     private long skippedOffsets;
     private long newestTimestampMs;
 
+    /** The base offset of the last batch that was left for the next response to confirm; -1 if there is none. */
+    private long doubtedOffset = -1;
+
     /** @param lastTimestampMs that of the log's last records, or -1 */
     CopiedBatches(Partition partition, Lag lag, long lastTimestampMs) {
         this.newestTimestampMs = lastTimestampMs;
@@ -128,27 +131,50 @@ final class CopiedBatches {
                         && (theirs.recordCount() != own.recordCount() || theirs.maxTimestamp() == own.maxTimestamp()));
     }
 
-    /** Stages the batches after the log's end. The first may begin before the offset that was asked for. */
+    /**
+     * Stages the batches after the log's end. The first may begin before the offset that was asked for. A batch at an
+     * unexpected offset is staged only when the next response has it at the same offset.
+     */
     Optional<Setback> stage(ByteBuffer records, long sourceStart, long sourceEnd, long nowMs) {
         BatchCursor cursor = new BatchCursor(records);
         Optional<Setback> setback = Optional.empty();
+        boolean hasPassedBatch = false;
         try {
             while (setback.isEmpty() && cursor.advance()) {
                 RecordBatch batch = LegacyBatch.upgraded(cursor.batch());
                 // The CRC leaves out the offset, so a wrong one shows only beside its neighbours.
-                long limit = cursor.remaining() < Long.BYTES
-                        ? sourceEnd
-                        : Math.min(sourceEnd, records.getLong(records.limit() - cursor.remaining()));
-                if (!batch.isCrcValid() || batch.nextOffset() > limit) {
+                boolean hasSuccessor = cursor.remaining() >= Long.BYTES;
+                long limit = hasSuccessor
+                        ? Math.min(sourceEnd, records.getLong(records.limit() - cursor.remaining()))
+                        : sourceEnd;
+                if (!batch.isCrcValid() || batch.baseOffset() < 0 || batch.nextOffset() > limit) {
                     setback = damaged(batch.baseOffset(), "its CRC or its offset is wrong");
-                } else if (batch.nextOffset() > end()) {
+                } else if (batch.nextOffset() <= end()) {
+                    hasPassedBatch = true;
+                } else if (batch.baseOffset() == doubtedOffset
+                        || isExpectedAt(batch.baseOffset(), sourceStart, hasSuccessor && !hasPassedBatch)) {
                     setback = stage(batch, sourceStart, nowMs);
+                } else {
+                    doubtedOffset = batch.baseOffset();
+                    break;
                 }
             }
         } catch (MalformedMessage malformed) {
             return damaged(end(), malformed.getMessage());
         }
         return setback;
+    }
+
+    /**
+     * True if a batch continues the log, or overlaps records that it will be compared with.
+     *
+     * @param isGapProven true if the batch's neighbours show that the source has a gap there
+     */
+    private boolean isExpectedAt(long baseOffset, long sourceStart, boolean isGapProven) {
+        long expected = Math.max(end(), sourceStart);
+        return baseOffset == expected
+                || (baseOffset > expected && isGapProven)
+                || (baseOffset < end() && partition.log().logStartOffset() < end());
     }
 
     private static Optional<Setback> damaged(long offset, String defect) {

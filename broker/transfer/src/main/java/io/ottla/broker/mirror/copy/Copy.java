@@ -60,7 +60,8 @@ final class Copy {
     SourceFetcher fetcher;
 
     int sourceEpoch;
-    private long sourceStart;
+    private final ToldOffset sourceStart;
+    private final ToldOffset toldEnd = new ToldOffset(0);
     private long sourceEnd = NONE;
 
     /** The mirror's last batch, during the step {@code CHECK}. */
@@ -68,6 +69,10 @@ final class Copy {
 
     private long outOfRangeOffset = NONE;
     private long doubtedMs = NONE;
+
+    /** The end of the mirror's log when a response last had other records than the mirror. */
+    private long differingOffset = NONE;
+
     private long awaitedOffset;
     private long uncommittedBytes;
 
@@ -79,6 +84,7 @@ final class Copy {
         this.stopped = storedStop;
         this.ownEpoch = partition.leadership().epoch();
         this.begunMs = nowMs;
+        this.sourceStart = new ToldOffset(partition.log().logStartOffset());
         this.lastTimestampMs = lastTimestampMs <= nowMs ? lastTimestampMs : NONE;
         this.lag = new Lag(Math.max(source.createdMs(), this.lastTimestampMs));
         this.batches = new CopiedBatches(partition, lag, lastTimestampMs);
@@ -125,9 +131,12 @@ final class Copy {
         return steadyMs - doubtedMs < DOUBT_MS ? Setback.fault(sign) : Setback.diverged(sign);
     }
 
-    /** Notes the source's first offset. */
+    /** Notes the source's first offset. Unless the copy {@link #isLocated} then, the source is asked once more. */
     Optional<Setback> located(long startOffset, long steadyMs) {
-        sourceStart = startOffset;
+        sourceStart.tell(startOffset);
+        if (sourceStart.awaitsConfirmation()) {
+            return Optional.empty();
+        }
         boolean endsEarlier = outOfRangeOffset >= startOffset;
         outOfRangeOffset = NONE;
         if (endsEarlier) {
@@ -146,6 +155,16 @@ final class Copy {
         return Optional.empty();
     }
 
+    boolean isLocated() {
+        return step != Step.LOCATE;
+    }
+
+    /** True if only one response has told of a deletion, or of the records that the mirror lacks. */
+    boolean awaitsConfirmation() {
+        return sourceStart.awaitsConfirmation()
+                || (toldEnd.confirmed() <= position() && position() < sourceEnd && toldEnd.awaitsConfirmation());
+    }
+
     /** The offset to fetch. */
     long position() {
         return step == Step.CHECK ? last.lastOffset() : firstLackedOffset();
@@ -158,10 +177,40 @@ final class Copy {
             outOfRangeOffset = error == ErrorCode.OFFSET_OUT_OF_RANGE ? position() : NONE;
             return Setback.fault("the source responds with " + error);
         }
+        return flawOf(answer, position())
+                .flatMap(Setback::fault)
+                .or(() -> copy(answer, records, nowMs).map(this::confirmed));
+    }
+
+    /** Names a number that no source can have sent in a response without an error. */
+    private static Optional<String> flawOf(FetchResponse.PartitionData answer, long fetchOffset) {
+        if (answer.highWatermark() < 0) {
+            return Optional.of("the source sends the impossible high watermark " + answer.highWatermark());
+        }
+        return answer.logStartOffset() > fetchOffset
+                ? Optional.of("the source serves offset " + fetchOffset + ", but says that its log starts at "
+                        + answer.logStartOffset())
+                : Optional.empty();
+    }
+
+    /** A batch with a damaged offset looks like other records. So only the second difference at an offset stops the copy. */
+    private Setback confirmed(Setback setback) {
+        long endOffset = partition.log().stagedEndOffset();
+        if (setback instanceof Setback.Stop stop
+                && stop.reason() == StopReason.DIVERGED
+                && differingOffset != endOffset) {
+            differingOffset = endOffset;
+            return new Setback.Fault(stop.detail());
+        }
+        return setback;
+    }
+
+    private Optional<Setback> copy(FetchResponse.PartitionData answer, ByteBuffer records, long nowMs) {
         if (records.hasRemaining() || sourceEnd != answer.highWatermark()) {
             gap.forget();
         }
         sourceEnd = answer.highWatermark();
+        toldEnd.tell(sourceEnd);
         uncommittedBytes += records.remaining();
         if (step == Step.CHECK && !records.hasRemaining()) {
             fault = sourceEnd <= last.lastOffset() ? "the source has not committed the mirror's last records" : fault;
@@ -174,12 +223,16 @@ final class Copy {
         step = Step.COPY;
         doubtedMs = NONE;
         if (records.hasRemaining()) {
-            setback = batches.stage(records, sourceStart, sourceEnd, nowMs);
-        } else if (sourceStart >= sourceEnd) {
+            setback = batches.stage(records, sourceStart.confirmed(), sourceEnd, nowMs);
+        } else if (sourceStart.confirmed() >= sourceEnd) {
             // A source with records may start within a batch, so only that batch tells how far to skip.
             setback = batches.skipTo(sourceEnd, nowMs);
         }
-        sourceStart = Math.max(sourceStart, answer.logStartOffset());
+        // Some sources tell their start only to ListOffsets.
+        sourceStart.tell(Math.max(sourceStart.confirmed(), answer.logStartOffset()));
+        if (setback.isEmpty() && firstLackedOffset() >= sourceEnd) {
+            differingOffset = NONE;
+        }
         return noting(setback);
     }
 
@@ -193,7 +246,7 @@ final class Copy {
 
     /** True if an answer without records may mean that the source's log ends in a {@linkplain EndGap gap}. */
     boolean mayEndInGap() {
-        return step != Step.LOCATE && position() < sourceEnd && batches.compacts();
+        return isLocated() && position() < sourceEnd && batches.compacts();
     }
 
     /** Notes an answer that had room for this partition's records, and has none. Returns true if a probe is due. */
@@ -230,12 +283,12 @@ final class Copy {
         long deleteRetentionMs = partition.settings().log().compaction().deleteRetentionMs();
         return noting(
                 isPromoting || gap.hasLasted(deleteRetentionMs, nowMs)
-                        ? batches.skipTo(sourceStart, nowMs).or(() -> batches.closeGap(sourceEnd, nowMs))
+                        ? batches.skipTo(sourceStart.confirmed(), nowMs).or(() -> batches.closeGap(sourceEnd, nowMs))
                         : Optional.empty());
     }
 
     private long firstLackedOffset() {
-        return Math.max(partition.log().stagedEndOffset(), sourceStart);
+        return Math.max(partition.log().stagedEndOffset(), sourceStart.confirmed());
     }
 
     /** True while the mirror's disk or followers are too far behind for more records. */
@@ -249,7 +302,7 @@ final class Copy {
 
     /** Deletes the records that the source has deleted. Returns false if there are none. */
     boolean followStart() {
-        long start = Math.min(sourceStart, partition.highWatermark());
+        long start = Math.min(sourceStart.confirmed(), partition.highWatermark());
         return step == Step.COPY
                 && stopped.isEmpty()
                 && start > partition.log().logStartOffset()

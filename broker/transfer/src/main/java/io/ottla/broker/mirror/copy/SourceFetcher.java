@@ -40,6 +40,10 @@ final class SourceFetcher {
 
     private static final int ALONE_EVERY_MS = 2_000;
 
+    /** The time for which a partition's next response is awaited as a confirmation, before a new session brings one. */
+    private static final int CONFIRM_AFTER_MS = 1_000;
+
+
     private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
 
     final PeerAddress address;
@@ -51,6 +55,7 @@ final class SourceFetcher {
     private final Set<Copy> toLocate = new LinkedHashSet<>();
     private final Set<Copy> toProbe = new LinkedHashSet<>();
     private final Set<Copy> waiting = new LinkedHashSet<>();
+    private final Set<Copy> toConfirm = new LinkedHashSet<>();
 
     /** The partitions of the last answer, until their records are written. */
     private final List<Copy> answered = new ArrayList<>();
@@ -68,6 +73,9 @@ final class SourceFetcher {
 
     /** The earliest steady time of the next fetch for gaps alone. */
     private long aloneAtMs = Long.MIN_VALUE;
+
+    /** The steady time at which the session is renewed for {@link #toConfirm}. */
+    private long confirmAtMs;
 
     /** The time of day at which the last answered fetch was sent. */
     private OptionalLong seenMs = OptionalLong.empty();
@@ -92,6 +100,7 @@ final class SourceFetcher {
         toLocate.remove(copy);
         toProbe.remove(copy);
         waiting.remove(copy);
+        toConfirm.remove(copy);
         session.exclude(copy);
     }
 
@@ -209,7 +218,11 @@ final class SourceFetcher {
             copier.setBack(
                     copy, new Setback.Fault("the source responds with " + (start == null ? "nothing" : start.error())));
         } else if (copier.attempt(copy, () -> copy.located(start.value(), turn.steadyMs()))) {
-            session.begin(copy);
+            if (copy.isLocated()) {
+                session.begin(copy);
+            } else {
+                toLocate.add(copy);
+            }
         }
     }
 
@@ -237,14 +250,31 @@ final class SourceFetcher {
                 bytes += records.remaining();
                 session.find(topic, data.partitionIndex()).ifPresent(copy -> {
                     answered.add(copy);
-                    copier.attempt(copy, () -> copy.take(data, records, turn.nowMs()));
+                    if (copier.attempt(copy, () -> copy.take(data, records, turn.nowMs()))
+                            && copy.awaitsConfirmation()) {
+                        toConfirm.add(copy);
+                    } else {
+                        toConfirm.remove(copy);
+                    }
                 });
             }
         }
+        confirmIfDue();
         boolean mayHaveGaps = response.throttleTimeMs() == 0 && answer.version() <= LAST_VERSION_WITH_GAPS_AT_END;
         mayHideGaps = mayHaveGaps && bytes > 0;
         long pauseMs = mayHaveGaps && bytes == 0 && noteEmptyAnswer() ? SHORT_WAIT_MS : response.throttleTimeMs();
         endRequest(Math.max(pauseMs, copier.pauseAfter(bytes)));
+    }
+
+    /** A session tells the new offsets of an idle partition only once. A new session tells them again. */
+    private void confirmIfDue() {
+        boolean isDue = !toConfirm.isEmpty() && turn.steadyMs() >= confirmAtMs;
+        if (isDue) {
+            session.renew();
+        }
+        if (isDue || toConfirm.isEmpty()) {
+            confirmAtMs = turn.steadyMs() + CONFIRM_AFTER_MS;
+        }
     }
 
     /** Returns true if a partition may end in a gap. A source need not make such a fetch wait. */

@@ -72,6 +72,11 @@ final class SourceSession {
         }
     }
 
+    /** Lets the next request begin a new session, whose first response has all partitions. */
+    void renew() {
+        needsNewSession = true;
+    }
+
     void exclude(Copy copy) {
         wanted.remove(copy.name(), copy);
         changed.remove(copy);

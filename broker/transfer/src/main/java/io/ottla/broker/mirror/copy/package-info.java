@@ -6,6 +6,7 @@
  *   ShardCopier      one for each shard and source: finds the source's leaders, and reports
  *    └ SourceFetcher one for each of those leaders: one request at a time, in a SourceSession
  *       └ Copy       one for each partition: where to ask, and what an answer means
+ *          ├ ToldOffset     the source's start and end, once a second response has confirmed them
  *          ├ EndGap         why a compacted source sends no records for its last offsets
  *          └ CopiedBatches  checks the batches, and stages them
  *             └ RebuiltBatches  compares and cuts those that differ in their bytes

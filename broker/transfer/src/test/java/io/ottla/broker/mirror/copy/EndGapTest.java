@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Tests a compacted source that has sent the record at offset 0, and sends nothing for the offsets 1 to 9. */
@@ -42,7 +43,9 @@ class EndGapTest {
         ByteBuffer batch = Records.builder(nowMs, "a").build();
         RecordBatch.at(batch, 0).stampBaseOffset(offset);
         var data = new FetchResponse.PartitionData().logStartOffset(0).highWatermark(Math.max(SOURCE_END, offset + 1));
-        return topic.onShard((partition, turn) -> copy.take(data, batch, nowMs));
+        Supplier<Optional<Setback>> answer = () -> topic.onShard((partition, turn) -> copy.take(data, batch, nowMs));
+        // A second response confirms a gap.
+        return answer.get().or(answer);
     }
 
     private Optional<Setback> probe(long foundOffset) {

@@ -45,6 +45,12 @@ class RebuiltBatchesTest {
         return topic.onShard((partition, turn) -> copy.take(data, records, turn.nowMs()));
     }
 
+    /** A partition stops only when a second response confirms the difference. */
+    private Optional<Setback> answerTwice(ByteBuffer records) {
+        answer(records);
+        return answer(records);
+    }
+
     /** Leaves out the batches without records. */
     private static ByteBuffer batches(String text, Compression compression) {
         ByteBuffer all = ByteBuffer.allocate(1024);
@@ -111,7 +117,7 @@ class RebuiltBatchesTest {
                 reconnect();
             }
 
-            assertThat(answer(batches(next, Compression.GZIP))).containsInstanceOf(Setback.Stop.class);
+            assertThat(answerTwice(batches(next, Compression.GZIP))).containsInstanceOf(Setback.Stop.class);
 
             assertThat(topic.partition().log().logEndOffset()).isEqualTo(3);
         }
@@ -141,6 +147,6 @@ class RebuiltBatchesTest {
         begin("delete", ofTransaction(7, "a", "b"));
         reconnect();
 
-        assertThat(answer(ofTransaction(8, "a", "b"))).containsInstanceOf(Setback.Stop.class);
+        assertThat(answerTwice(ofTransaction(8, "a", "b"))).containsInstanceOf(Setback.Stop.class);
     }
 }

@@ -26,12 +26,20 @@ class SourceStartTest {
         topic = new MirroredTopic(cleanupPolicy);
         copy = topic.onShard((partition, turn) ->
                 new Copy(partition, partition.settings().mirror().orElseThrow(), -1, turn.nowMs()));
-        assertThat(copy.located(sourceStart, 0)).isEmpty();
+        while (!copy.isLocated()) {
+            assertThat(copy.located(sourceStart, 0)).isEmpty();
+        }
     }
 
     private Optional<Setback> answer(long sourceStart, long sourceEnd, ByteBuffer records) {
         var data = new FetchResponse.PartitionData().logStartOffset(sourceStart).highWatermark(sourceEnd);
         return topic.onShard((partition, turn) -> copy.take(data, records, turn.nowMs()));
+    }
+
+    /** The second response confirms a batch at an unexpected offset. */
+    private void answerTwice(long sourceStart, long sourceEnd, ByteBuffer records) {
+        assertThat(answer(sourceStart, sourceEnd, records)).isEmpty();
+        assertThat(answer(sourceStart, sourceEnd, records)).isEmpty();
     }
 
     private ByteBuffer batchAt(long offset, String... values) {
@@ -50,7 +58,7 @@ class SourceStartTest {
         begin("delete", 11);
 
         assertThat(answer(11, 13, NO_RECORDS)).isEmpty();
-        assertThat(answer(11, 13, batchAt(10, "a", "b", "c"))).isEmpty();
+        answerTwice(11, 13, batchAt(10, "a", "b", "c"));
 
         assertThat(log().logEndOffset()).isEqualTo(13);
     }
@@ -64,7 +72,7 @@ class SourceStartTest {
             return partition;
         });
 
-        assertThat(answer(11, 13, batchAt(10, "a", "b", "c"))).isEmpty();
+        answerTwice(11, 13, batchAt(10, "a", "b", "c"));
         topic.onShard((partition, turn) -> copy.followStart());
 
         assertThat(log().logStartOffset()).isEqualTo(11);
