@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A sector gives an I/O error at each read. Each segment has ten batches with one record each, and no scrub runs. */
 @Tag("full")
@@ -151,6 +152,25 @@ class BadSectorTest {
         partition.fill(1);
         assertThat(partition.log(1).health().damage()).isEmpty();
         assertThat(partition.offsets(1)).hasSizeGreaterThanOrEqualTo(BATCHES);
+    }
+
+    /** The sector lies at the start of the log, in its middle, or at its end. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 50, 99})
+    void aVoterCopiesItsMetadataLogAgain(int percent) {
+        fillOn(ALL);
+        Path folder = cluster.plan().metadataLog();
+
+        partition.restart(2, () -> {
+            Path segment = partition.files(2).segmentsIn(folder).getLast();
+            partition
+                    .files(2)
+                    .breakSector(segment, partition.files(2).content(segment).limit() * percent / 100L);
+        });
+
+        partition.await("node 2 has all metadata", () -> cluster.metadata().isStoredOn(cluster.host(2)));
+        partition.awaitSound();
+        cluster.metadata().compareLogs();
     }
 
     @Test

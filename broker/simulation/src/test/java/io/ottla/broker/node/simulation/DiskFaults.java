@@ -1,5 +1,6 @@
 package io.ottla.broker.node.simulation;
 
+import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.wire.batch.RecordBatch;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -37,7 +38,7 @@ final class DiskFaults {
             return;
         }
         host.applyJournals();
-        switch (random.nextInt(8)) {
+        switch (random.nextInt(11)) {
             case 0 -> empty(host);
             case 1 -> {
                 if (random.nextInt(3) == 0) {
@@ -59,11 +60,13 @@ final class DiskFaults {
                     cutTail(host);
                 }
             }
+            case 6, 7 -> breakSector(host);
+            case 8 -> breakOtherSector(host);
             default -> flipBit(host);
         }
     }
 
-    /** Cuts the power, and deletes a file of a journal or flips a bit near the start of one of its pages. */
+    /** Cuts the power, and deletes a file of a journal, or flips a bit or breaks a sector near the start of a page. */
     void damageJournal(SimulatedHost host) {
         if (cluster.checks().isSpared(host, cluster.checks().withKeyed())) {
             return;
@@ -77,6 +80,8 @@ final class DiskFaults {
                 cluster.log().trace("node " + host.id + " gets damage in " + file);
                 if (pages == 0 || random.nextInt(3) == 0) {
                     files.delete(file);
+                } else if (random.nextBoolean()) {
+                    files.breakSector(file, (long) PAGE_BYTES * random.nextInt(pages) + random.nextInt(300));
                 } else {
                     files.flipBit(file, (long) Byte.SIZE * PAGE_BYTES * random.nextInt(pages) + random.nextInt(800));
                 }
@@ -112,20 +117,32 @@ final class DiskFaults {
         delete(host, List.of(records), segment);
     }
 
-    /** Deletes an index, a checkpoint or the like. A node refuses to start without its ids or its metadata log. */
     private void deleteOtherFile(SimulatedHost host) {
+        anyOtherFile(host).ifPresent(file -> delete(host, List.of(), file));
+    }
+
+    private void breakOtherSector(SimulatedHost host) {
+        anyOtherFile(host).ifPresent(file -> {
+            int sizeBytes = host.files().content(file).limit();
+            if (sizeBytes > 0) {
+                int position = random.nextInt(sizeBytes);
+                String what = "a bad sector at " + position + " in " + file;
+                harm(host, List.of(), what, () -> host.files().breakSector(file, position));
+            }
+        });
+    }
+
+    /** An index, a checkpoint or the like. A node refuses to start without its ids or its metadata log. */
+    private Optional<Path> anyOtherFile(SimulatedHost host) {
         List<Path> files = host.files()
                 .below(StoredFiles.ROOT)
                 .filter(file -> !StoredFiles.isSegment(file)
                         && !file.startsWith(cluster.plan().metadataLog())
                         && !file.endsWith("meta.properties"))
                 .toList();
-        if (!files.isEmpty()) {
-            Path file = cluster.anyOf(files);
-            if (!isIdOfReplaceableTopic(file)) {
-                delete(host, List.of(), file);
-            }
-        }
+        return files.isEmpty()
+                ? Optional.empty()
+                : Optional.of(cluster.anyOf(files)).filter(file -> !isIdOfReplaceableTopic(file));
     }
 
     /** Deleting a log's id is the operator's way to give the log to a new topic of the same name, as storms create. */
@@ -178,6 +195,25 @@ final class DiskFaults {
         });
     }
 
+    /** Makes a sector of committed batches unreadable. It may touch several of them. */
+    private void breakSector(SimulatedHost host) {
+        inAnyLog(host, (records, segments) -> {
+            Path segment = cluster.anyOf(segments);
+            int committedBytes = host.files().batches(segment).stream()
+                    .takeWhile(batch -> batch.bytes().equals(records.batches().get(batch.baseOffset())))
+                    .mapToInt(RecordBatch::sizeInBytes)
+                    .sum();
+            boolean isWhole = committedBytes == host.files().content(segment).limit();
+            int choices = isWhole ? committedBytes : committedBytes - committedBytes % SimulatedDisk.BAD_SECTOR_BYTES;
+            if (choices > 0) {
+                int position = random.nextInt(choices);
+                records.spoil(host);
+                String what = "a bad sector at " + position + " in " + segment;
+                harm(host, List.of(records), what, () -> host.files().breakSector(segment, position));
+            }
+        });
+    }
+
     /** Damages the same batch on all replicas. All nodes must be down. */
     void damageOneBatchEverywhere() {
         CommittedRecords records = cluster.anyOf(cluster.checks().withKeyed());
@@ -187,7 +223,7 @@ final class DiskFaults {
         }
     }
 
-    /** Flips a bit of the batch that begins at this offset, or deletes its segment. */
+    /** Flips a bit of the batch that begins at this offset, breaks a sector there, or deletes its segment. */
     void damageBatch(SimulatedHost host, CommittedRecords records, long offset) {
         harm(host, List.of(records), "damage to " + records.id + " at " + offset, () -> damage(host, records, offset));
     }
@@ -200,6 +236,8 @@ final class DiskFaults {
                     .findFirst();
             if (batch.isPresent() && random.nextInt(4) == 0) {
                 host.files().delete(segment);
+            } else if (batch.isPresent() && random.nextInt(3) == 0) {
+                host.files().breakSector(segment, batch.get().position() + RecordBatch.HEADER_SIZE);
             } else if (batch.isPresent()) {
                 host.files().flipBit(segment, (long) Byte.SIZE * (batch.get().position() + RecordBatch.HEADER_SIZE));
             }
