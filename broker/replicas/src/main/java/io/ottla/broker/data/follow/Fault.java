@@ -46,7 +46,7 @@ sealed interface Fault {
         SEARCH_OUTDATED("its log changed during the search in tiered storage"),
         NOT_TIERED("its records are in tiered storage, but this broker does not know the topic as tiered"),
         NO_OFFSET("the leader did not tell where its log begins or ends"),
-        END_REFUSED("the leader refuses the end of its log");
+        END_REFUSED("the leader refuses a fetch at the end of this log");
 
         private final String why;
 

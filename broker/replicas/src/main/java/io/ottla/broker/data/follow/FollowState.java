@@ -16,6 +16,7 @@ package io.ottla.broker.data.follow;
  *   Fetching      ──the logs diverge, says a first response──────────────► Fetching
  *   Fetching      ──the logs diverge, says a second response too─────────► Repairing
  *   Fetching      ──the offset is out of range───────────────────────────► Repairing
+ *   Fetching      ──the leader starts at its uncommitted end─────────────► Repairing
  *   Fetching      ──another error, or values that no leader can send─────► BackingOff
  *
  *   Appending     ──the records are written, and flushed if required─────► (next fetch)
@@ -72,8 +73,9 @@ sealed interface FollowState {
     record Fetching() implements FollowState {}
 
     /**
-     * The intact batches of a response are written, up to the first that needs a second response. Then the follower
-     * raises its high watermark to the leader's, as far as its log reaches. If the leader's log start has risen, the
+     * The intact batches of a response are written. A batch after a gap, or with an unexpected leader epoch, waits for a
+     * second response. Then the follower raises its high watermark to the leader's, as far as its log reaches. A high
+     * watermark beyond the follower's end needs a second response too. If the leader's log start has risen, the
      * follower asks the leader to confirm it, and goes on fetching. Neither offset is lowered here.
      */
     record Appending() implements FollowState {}
