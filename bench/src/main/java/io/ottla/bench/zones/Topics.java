@@ -128,7 +128,9 @@ final class Topics implements AutoCloseable {
                     .partitions()
                     .get();
         }
-        awaitAll("the preferred leaders", partition -> partition.replicas().getFirst().equals(partition.leader()));
+        awaitAll(
+                "the preferred leaders",
+                partition -> partition.replicas().getFirst().equals(partition.leader()));
     }
 
     QuorumInfo quorum() throws ExecutionException, InterruptedException {

@@ -64,7 +64,8 @@ final class BitFlips implements Firewall.Noise {
             for (TopicPartition partition : Numbers.PARTITIONS) {
                 nodes.letLead(partition, replicas);
             }
-            nodes.patience().await("a write", () -> nodes.numbers().timeToWrite().isPresent());
+            nodes.patience()
+                    .await("a write", () -> nodes.numbers().timeToWrite().isPresent());
         }
         return pause;
     }

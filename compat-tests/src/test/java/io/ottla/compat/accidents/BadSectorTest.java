@@ -36,7 +36,8 @@ class BadSectorTest {
 
     @BeforeEach
     void prepare() {
-        nodes = new ThreeNodes(TargetKind.OTTLA, folder, Duration.ofSeconds(Integer.getInteger("accidents.seconds", 150)));
+        nodes = new ThreeNodes(
+                TargetKind.OTTLA, folder, Duration.ofSeconds(Integer.getInteger("accidents.seconds", 150)));
     }
 
     @AfterEach
@@ -59,7 +60,8 @@ class BadSectorTest {
 
         assertThat(givenUp.exitCode()).as(givenUp.toString()).isZero();
         assertAllAreReadBut(lastOffset - firstOffset + 1);
-        ToolResult saved = nodes.terminal().run("ottla salvage --records " + nodes.log(1, DAMAGED).folder());
+        ToolResult saved = nodes.terminal()
+                .run("ottla salvage --records " + nodes.log(1, DAMAGED).folder());
         assertThat(saved.text()).as(saved.toString()).contains("\"offset\":" + firstOffset + ",");
     }
 
@@ -104,7 +106,8 @@ class BadSectorTest {
         Path segment = nodes.log(id, DAMAGED).segments().getFirst();
         List<Batch> batches = StoredLog.batchesOf(segment);
         Batch large = batches.stream()
-                .filter(batch -> batch.start() > position && batch.end() - batch.start() > 2 * SmallDisk.BAD_SECTOR_BYTES)
+                .filter(batch ->
+                        batch.start() > position && batch.end() - batch.start() > 2 * SmallDisk.BAD_SECTOR_BYTES)
                 .findFirst()
                 .orElseThrow();
         long start = (large.end() - 1) / SmallDisk.BAD_SECTOR_BYTES * SmallDisk.BAD_SECTOR_BYTES;
@@ -118,7 +121,8 @@ class BadSectorTest {
     private Duration assertAllAreReadBut(long lostRecords) throws InterruptedException {
         Outcome outcome = nodes.numbers().read();
         assertThat(outcome.pause())
-                .as(() -> outcome.missing() + " records wait. " + nodes.terminal().status().text())
+                .as(() -> outcome.missing() + " records wait. "
+                        + nodes.terminal().status().text())
                 .isPresent();
         assertThat(outcome.missing()).as("missing records").isEqualTo(lostRecords);
         return outcome.pause().get();

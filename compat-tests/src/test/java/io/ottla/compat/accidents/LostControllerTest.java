@@ -51,7 +51,8 @@ class LostControllerTest {
                 .replicated()
                 .start();
         admin = cluster.admin();
-        terminal = new Terminal(folder, cluster.node(1).bootstrap() + "," + cluster.node(2).bootstrap());
+        terminal = new Terminal(
+                folder, cluster.node(1).bootstrap() + "," + cluster.node(2).bootstrap());
         addController(2);
         addController(3);
         createTopic("before", 3);

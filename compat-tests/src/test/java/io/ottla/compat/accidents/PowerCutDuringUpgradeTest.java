@@ -73,12 +73,14 @@ class PowerCutDuringUpgradeTest {
         Path olderHome = Path.of(System.getProperty(OLDER_HOME));
         return ProcessCluster.in(folder)
                 .controllers(1)
-                .program(node -> node.nodeId() == 1 ? TargetKind.OTTLA.create(node) : new OttlaProcess(node, olderHome));
+                .program(
+                        node -> node.nodeId() == 1 ? TargetKind.OTTLA.create(node) : new OttlaProcess(node, olderHome));
     }
 
     private static boolean hasAnyLeader(ThreeNodes nodes) throws ExecutionException, InterruptedException {
         return nodes.admin().describeTopics(List.of(Numbers.TOPIC)).allTopicNames().get().values().stream()
                 .flatMap(topic -> topic.partitions().stream())
-                .anyMatch(partition -> partition.leader() != null && !partition.leader().isEmpty());
+                .anyMatch(partition ->
+                        partition.leader() != null && !partition.leader().isEmpty());
     }
 }

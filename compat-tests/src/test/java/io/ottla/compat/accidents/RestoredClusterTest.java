@@ -46,7 +46,8 @@ class RestoredClusterTest {
             nodes.patience()
                     .await(
                             "the nodes 1 and 2 to elect a controller, or to wait for node 3",
-                            () -> waitsForThird(nodes) || nodes.admin().listTopics().names().get() != null);
+                            () -> waitsForThird(nodes)
+                                    || nodes.admin().listTopics().names().get() != null);
             nodes.start(3);
 
             nodes.awaitRepair();

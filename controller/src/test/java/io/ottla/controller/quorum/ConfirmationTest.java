@@ -47,8 +47,10 @@ class ConfirmationTest {
 
     @Test
     void aNewEpochOrLeaderNeedsASecondResponse() {
-        assertThat(isNeeded(EPOCH, new RaftMessage.FetchRefused(EPOCH + 1, OptionalInt.empty()))).isTrue();
-        assertThat(isNeeded(EPOCH, new RaftMessage.FetchRefused(EPOCH, OptionalInt.of(2)))).isTrue();
+        assertThat(isNeeded(EPOCH, new RaftMessage.FetchRefused(EPOCH + 1, OptionalInt.empty())))
+                .isTrue();
+        assertThat(isNeeded(EPOCH, new RaftMessage.FetchRefused(EPOCH, OptionalInt.of(2))))
+                .isTrue();
         assertThat(isNeeded(EPOCH, new RaftMessage.FetchRefused(EPOCH, LEADER))).isFalse();
     }
 
@@ -61,20 +63,25 @@ class ConfirmationTest {
 
     @Test
     void aSnapshotNeedsASecondResponse() {
-        assertThat(isNeeded(6, new RaftMessage.SnapshotFirst(EPOCH, LEADER, new OffsetAndEpoch(100, 6)))).isTrue();
+        assertThat(isNeeded(6, new RaftMessage.SnapshotFirst(EPOCH, LEADER, new OffsetAndEpoch(100, 6))))
+                .isTrue();
     }
 
     @Test
     void anEpochMustBeginAtTheSameOffsetInBothResponses() {
         assertThat(isNeeded(6, records(END, 6, 8))).isTrue();
-        assertThat(Confirmation.confirms(records(END, 6, 8, 8), records(END, 6, 8))).isTrue();
-        assertThat(Confirmation.confirms(records(END, 6, 8), records(END, 7, 8))).isFalse();
+        assertThat(Confirmation.confirms(records(END, 6, 8, 8), records(END, 6, 8)))
+                .isTrue();
+        assertThat(Confirmation.confirms(records(END, 6, 8), records(END, 7, 8)))
+                .isFalse();
     }
 
     @Test
     void aHighWatermarkBeyondTheBatchesCountsIfTheNextIsNoLower() {
         assertThat(isNeeded(EPOCH, records(500, EPOCH))).isTrue();
-        assertThat(Confirmation.confirms(records(501, EPOCH), records(500, EPOCH))).isTrue();
-        assertThat(Confirmation.confirms(records(500, EPOCH), records(1L << 40, EPOCH))).isFalse();
+        assertThat(Confirmation.confirms(records(501, EPOCH), records(500, EPOCH)))
+                .isTrue();
+        assertThat(Confirmation.confirms(records(500, EPOCH), records(1L << 40, EPOCH)))
+                .isFalse();
     }
 }

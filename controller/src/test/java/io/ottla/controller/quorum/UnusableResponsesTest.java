@@ -170,12 +170,14 @@ class UnusableResponsesTest {
 
     @Test
     void recordsFromALeaderOfAnotherEpochAreAFailure() {
-        assertThat(sent(new RaftMessage.Records(9, LEADER, 120, 115, 0, List.of()))).isInstanceOf(Reply.Failed.class);
+        assertThat(sent(new RaftMessage.Records(9, LEADER, 120, 115, 0, List.of())))
+                .isInstanceOf(Reply.Failed.class);
     }
 
     @Test
     void aNegativeHighWatermarkIsAFailure() {
-        assertThat(sent(new RaftMessage.Records(8, LEADER, 120, -2, 0, List.of()))).isInstanceOf(Reply.Failed.class);
+        assertThat(sent(new RaftMessage.Records(8, LEADER, 120, -2, 0, List.of())))
+                .isInstanceOf(Reply.Failed.class);
     }
 
     private static Reply sent(RaftMessage.Answer answer) {

@@ -49,7 +49,12 @@ final class RepairWiring implements BrokerPart {
         node.parts().add("The connections for repairs", peers::close);
         FollowSettings settings = FollowSettings.of(node.id(), values);
         LeaderCalls calls = new LeaderCalls(
-                peers, replication.others().orElseThrow()::addressOf, node.id(), brokerEpoch, settings.timeoutMs(), replication.refusals().orElseThrow());
+                peers,
+                replication.others().orElseThrow()::addressOf,
+                node.id(),
+                brokerEpoch,
+                settings.timeoutMs(),
+                replication.refusals().orElseThrow());
         RangeReads reads = new RangeReads(service.partitions(), calls, settings.partitionMaxBytes());
         Repairs started = Repairs.start(service, replication.copied().get(), reads, node.metrics());
         node.parts().add("The repairs", started::stop);

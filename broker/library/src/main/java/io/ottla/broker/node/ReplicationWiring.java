@@ -1,8 +1,5 @@
 package io.ottla.broker.node;
 
-import io.ottla.broker.observe.status.sign.Sign;
-import io.ottla.broker.metrics.MetricName;
-import io.ottla.broker.data.follow.lane.RefusedResponses;
 import io.ottla.broker.control.link.InSyncCommands;
 import io.ottla.broker.control.reach.Answers;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
@@ -14,8 +11,11 @@ import io.ottla.broker.data.follow.lane.IdleWait;
 import io.ottla.broker.data.follow.lane.LaneLimits;
 import io.ottla.broker.data.follow.lane.Lanes;
 import io.ottla.broker.data.follow.lane.LeaderCalls;
+import io.ottla.broker.data.follow.lane.RefusedResponses;
 import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.observe.health.BrokerHealth;
+import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.peer.CallsUntilFenced;
 import io.ottla.broker.peer.FetchMemory;
 import io.ottla.broker.peer.PeerSettings;
@@ -93,8 +93,8 @@ final class ReplicationWiring implements BrokerPart {
     @Override
     public List<Sign> signs() {
         return refusals.map(RefusedResponses::recent).orElse(List.of()).stream()
-                .map(series -> Sign.ofBroker(
-                        Sign.Type.RESPONSES_REFUSED, series.count(), Integer.toString(series.brokerId())))
+                .map(series ->
+                        Sign.ofBroker(Sign.Type.RESPONSES_REFUSED, series.count(), Integer.toString(series.brokerId())))
                 .toList();
     }
 
@@ -142,7 +142,8 @@ final class ReplicationWiring implements BrokerPart {
                 service.partitions().shards().size(),
                 Math.min(settings.partitionMaxBytes(), settings.responseMaxBytes()));
         IdleWait idle = IdleWait.of(values.longValue("replica.lag.time.max.ms"), settings.timeoutMs(), this::isOttla);
-        RefusedResponses refused = new RefusedResponses(node.machine()::nowMs, node.metrics().counter(MetricName.of("replica_responses_refused_total")));
+        RefusedResponses refused = new RefusedResponses(
+                node.machine()::nowMs, node.metrics().counter(MetricName.of("replica_responses_refused_total")));
         refusals = Optional.of(refused);
         Lanes lanes = new Lanes(
                 limits,

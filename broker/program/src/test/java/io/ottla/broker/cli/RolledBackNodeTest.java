@@ -32,7 +32,9 @@ class RolledBackNodeTest {
     void theNodeKeepsItsRecords() throws Exception {
         startAndWrite();
 
-        assertThat(CommandRun.of(RepairProgram::new, "repair", "rolled-back", data.toString()).exitCode()).isZero();
+        assertThat(CommandRun.of(RepairProgram::new, "repair", "rolled-back", data.toString())
+                        .exitCode())
+                .isZero();
 
         assertThat(startAndWrite().offset()).isEqualTo(2);
     }
@@ -41,7 +43,8 @@ class RolledBackNodeTest {
     void theLeaderEpochSkipsAheadOnceIfAllNodesAreRolledBack() throws Exception {
         startAndWrite();
 
-        assertThat(CommandRun.of(RepairProgram::new, "repair", "rolled-back", "--all-nodes", data.toString()).exitCode())
+        assertThat(CommandRun.of(RepairProgram::new, "repair", "rolled-back", "--all-nodes", data.toString())
+                        .exitCode())
                 .isZero();
         startAndWrite();
 
@@ -52,7 +55,8 @@ class RolledBackNodeTest {
 
     /** Runs the node for one record, and returns the partition's end. */
     private ListOffsetsResultInfo startAndWrite() throws Exception {
-        try (Ottla node = Ottla.start(Settings.builder().listen("127.0.0.1", 0).data(data).build())) {
+        try (Ottla node =
+                Ottla.start(Settings.builder().listen("127.0.0.1", 0).data(data).build())) {
             Map<String, Object> connection = Map.of("bootstrap.servers", node.bootstrapServers());
             try (Producer<String, String> producer =
                             new KafkaProducer<>(connection, new StringSerializer(), new StringSerializer());

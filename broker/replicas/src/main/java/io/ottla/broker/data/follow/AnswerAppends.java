@@ -43,7 +43,14 @@ final class AnswerAppends {
 
     void append(CopiedPartition one, PartitionData data, Verdict.Append verdict, ShardTurn turn) {
         one.accepted(verdict);
-        append(new Piece(one, data, verdict, verdict.records(), one.partition().log().logEndOffset()), turn);
+        append(
+                new Piece(
+                        one,
+                        data,
+                        verdict,
+                        verdict.records(),
+                        one.partition().log().logEndOffset()),
+                turn);
     }
 
     /** Runs {@code then} at the end of the turn that stages the last records. */
@@ -89,7 +96,12 @@ final class AnswerAppends {
         }
         ByteBuffer records = piece.records();
         int bytes = records.remaining() - batches.restBytes();
-        partition.probe().copied(partition.name(), bytes, Math.max(0, verdict.offsets().leaderHighWatermark() - batches.endOffset()));
+        partition
+                .probe()
+                .copied(
+                        partition.name(),
+                        bytes,
+                        Math.max(0, verdict.offsets().leaderHighWatermark() - batches.endOffset()));
         table.touch(partition, turn);
         if (bytes > 0) {
             budget.spendWrite();

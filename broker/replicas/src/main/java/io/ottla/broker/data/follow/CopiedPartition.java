@@ -1,10 +1,10 @@
 package io.ottla.broker.data.follow;
 
-import io.ottla.storage.Invariant;
 import io.ottla.broker.data.partition.DirtyCheckpoints;
 import io.ottla.broker.data.partition.Leadership;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.Backoff;
+import io.ottla.storage.Invariant;
 import io.ottla.storage.log.GapSource;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -161,13 +161,12 @@ final class CopiedPartition {
 
     /** Remembers the claim of a response, and forgets the earlier claim if the response has settled it. */
     void noteClaimOf(Verdict verdict) {
-        Optional<Claim> next =
-                switch (verdict) {
-                    case Verdict.Confirm confirm -> Optional.of(confirm.claim());
-                    case Verdict.Append append -> append.claim();
-                    case Verdict.Refuse refuse -> Optional.empty();
-                    case Verdict.Repair repair -> Optional.empty();
-                };
+        Optional<Claim> next = switch (verdict) {
+            case Verdict.Confirm confirm -> Optional.of(confirm.claim());
+            case Verdict.Append append -> append.claim();
+            case Verdict.Refuse refuse -> Optional.empty();
+            case Verdict.Repair repair -> Optional.empty();
+        };
         // A leader that throttles this follower sends responses without records in between.
         boolean staysOpen = next.isEmpty()
                 && claim.orElse(null) instanceof Claim.NextBatch

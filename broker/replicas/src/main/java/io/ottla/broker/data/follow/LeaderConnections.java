@@ -1,8 +1,5 @@
 package io.ottla.broker.data.follow;
 
-import java.util.Set;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import io.ottla.broker.data.follow.lane.Lanes;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerCall;
@@ -21,10 +18,13 @@ import io.ottla.wire.message.OffsetForLeaderEpochRequest;
 import io.ottla.wire.message.OffsetForLeaderEpochRequest.OffsetForLeaderPartition;
 import io.ottla.wire.message.OffsetForLeaderEpochRequest.OffsetForLeaderTopic;
 import io.ottla.wire.message.OffsetForLeaderEpochResponse;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Sends the requests of a shard to leaders on other brokers. Owned by the shard. */

@@ -57,7 +57,9 @@ final class LeaderCopy {
     }
 
     FollowState stateOf(Partition partition) {
-        return fresh.stateOf(partition.id()).or(() -> catchUp.stateOf(partition.id())).orElse(FollowState.STOPPED);
+        return fresh.stateOf(partition.id())
+                .or(() -> catchUp.stateOf(partition.id()))
+                .orElse(FollowState.STOPPED);
     }
 
     /** Runs {@code task} when the requests that may still name a removed partition have ended. */

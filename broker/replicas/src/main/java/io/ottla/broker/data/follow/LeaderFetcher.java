@@ -117,8 +117,8 @@ final class LeaderFetcher {
      * It also waits until an earlier truncation or write has ended.
      */
     private void begin(CopiedPartition replica, ShardTurn turn) {
-        boolean awaitsCut =
-                repair.isBusy(replica.partition()) || replica.partition().log().writes().isUnderWay();
+        boolean awaitsCut = repair.isBusy(replica.partition())
+                || replica.partition().log().writes().isUnderWay();
         if (awaitsCut || replica.partition().awaitsFlush()) {
             boolean lacksRoom = !awaitsCut && table.isFlushPostponed(replica.partition());
             if (lacksRoom) {

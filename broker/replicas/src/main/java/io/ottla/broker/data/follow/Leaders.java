@@ -1,11 +1,11 @@
 package io.ottla.broker.data.follow;
 
-import java.util.Map;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
+import java.util.Map;
 
 /** Sends a shard's requests to the brokers that lead partitions. Outcomes are reported on the shard. */
 interface Leaders {

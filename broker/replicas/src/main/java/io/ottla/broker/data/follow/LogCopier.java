@@ -61,7 +61,11 @@ final class LogCopier {
             }
             int segments = log.segmentCount();
             try {
-                if (log.stage(batch.bytes(), AppendOrigin.REPLICATION, piece.one().askedEpoch(), nowMs)
+                if (log.stage(
+                                batch.bytes(),
+                                AppendOrigin.REPLICATION,
+                                piece.one().askedEpoch(),
+                                nowMs)
                         instanceof StageResult.Rejected rejected) {
                     return Staged.until(end, new Fault.BadBatch(rejected.message()));
                 }

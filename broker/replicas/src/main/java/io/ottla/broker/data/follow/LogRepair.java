@@ -1,17 +1,17 @@
 package io.ottla.broker.data.follow;
 
-import io.ottla.storage.TopicPartition;
-import java.util.Map;
 import io.ottla.broker.data.follow.FollowerCuts.Ended;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.TopicPartition;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.GapSource;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.partition.PartitionLog;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;

@@ -205,7 +205,8 @@ public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax)
         }
         List<RecordBatch> batches = soundIn(recordsIn(data), offset, data.highWatermark());
         int count = batches.size();
-        if (count > 1 && batches.getLast().baseOffset() != batches.get(count - 2).nextOffset()) {
+        if (count > 1
+                && batches.getLast().baseOffset() != batches.get(count - 2).nextOffset()) {
             // No later batch confirms the offset after this gap. The next read begins with the batch.
             batches.removeLast();
         }

@@ -299,7 +299,13 @@ public final class ReplicatedPartitions {
 
     /** See {@link Replication#admitsFetch}. */
     public static boolean admitsFetch(Partition partition, FollowerId follower, long offset) {
-        return partition.replication().admitsFetch(follower, offset, partition.highWatermark(), partition.log().logEndOffset());
+        return partition
+                .replication()
+                .admitsFetch(
+                        follower,
+                        offset,
+                        partition.highWatermark(),
+                        partition.log().logEndOffset());
     }
 
     /** See {@link Replication#holdBack}. */

@@ -212,7 +212,8 @@ class CopyFromLeaderTest {
         answer(ScriptedLeader.batch(1, 1, "b", "c"));
         followInALaterEpoch();
 
-        answerTwice(new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(2)));
+        answerTwice(
+                new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(2)));
 
         assertThat(leader.asked().fetchOffset()).isEqualTo(1);
     }
@@ -233,7 +234,8 @@ class CopyFromLeaderTest {
         partition.log().flushes().flushAll();
         List<Runnable> held = new ArrayList<>();
         store = held::add;
-        answerTwice(new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(1)));
+        answerTwice(
+                new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(1)));
 
         broker.elect(topic, 0, 3);
         broker.elect(topic, 0, LEADER);
@@ -255,7 +257,8 @@ class CopyFromLeaderTest {
     private void divergeAtOffsetOne() {
         followInALaterEpoch();
 
-        answerTwice(new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(1)));
+        answerTwice(
+                new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(1)));
 
         assertThat(partition.log().logEndOffset()).isEqualTo(1);
         assertThat(leader.asked().fetchOffset()).isEqualTo(1);

@@ -2,7 +2,6 @@ package io.ottla.broker.data.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.net.LogLines;
@@ -15,6 +14,7 @@ import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.FetchResponse.FetchableTopicResponse;
 import io.ottla.wire.message.FetchResponse.PartitionData;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

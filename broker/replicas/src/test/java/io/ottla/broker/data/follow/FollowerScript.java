@@ -1,6 +1,5 @@
 package io.ottla.broker.data.follow;
 
-import io.ottla.storage.log.CutFile;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.CompactionNews;
@@ -9,6 +8,7 @@ import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.CompactionMarks;
+import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.RecordBatch;
@@ -202,7 +202,8 @@ final class FollowerScript implements StuckFollowers {
     private static String describe(FollowState state) {
         String name = state.getClass().getSimpleName();
         if (state instanceof FollowState.BackingOff backingOff) {
-            return "%s for %d ms (%s)".formatted(name, backingOff.pauseMs(), backingOff.fault().why());
+            return "%s for %d ms (%s)"
+                    .formatted(name, backingOff.pauseMs(), backingOff.fault().why());
         }
         return name;
     }

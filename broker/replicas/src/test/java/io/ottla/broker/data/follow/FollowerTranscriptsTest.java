@@ -38,13 +38,15 @@ class FollowerTranscriptsTest {
     private static String replay(String transcript) {
         StringBuilder replayed = new StringBuilder();
         FollowerScript script = null;
-        for (String line : transcript.lines().filter(any -> !any.startsWith(INDENT)).toList()) {
+        for (String line :
+                transcript.lines().filter(any -> !any.startsWith(INDENT)).toList()) {
             replayed.append(line).append('\n');
             if (line.startsWith("==")) {
                 script = new FollowerScript();
             } else if (!line.isEmpty() && !line.startsWith("#")) {
                 script.run(line)
-                        .forEach(result -> replayed.append(INDENT).append(result).append('\n'));
+                        .forEach(
+                                result -> replayed.append(INDENT).append(result).append('\n'));
             }
         }
         return replayed.toString();

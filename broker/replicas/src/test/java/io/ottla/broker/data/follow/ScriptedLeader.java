@@ -1,8 +1,5 @@
 package io.ottla.broker.data.follow;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.ArrayList;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.shard.Shard;
@@ -19,9 +16,12 @@ import io.ottla.wire.message.FetchResponse.FetchableTopicResponse;
 import io.ottla.wire.message.FetchResponse.PartitionData;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A leader for tests of followers. The test answers each fetch by {@link #answer}, {@link #refuse} or

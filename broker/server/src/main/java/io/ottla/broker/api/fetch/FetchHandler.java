@@ -1,6 +1,5 @@
 package io.ottla.broker.api.fetch;
 
-import io.ottla.broker.data.follow.lane.FetchChecksum;
 import io.ottla.broker.data.fetchsession.FetchAnswer;
 import io.ottla.broker.data.fetchsession.FetchContext;
 import io.ottla.broker.data.fetchsession.FetchPartition;
@@ -8,6 +7,7 @@ import io.ottla.broker.data.fetchsession.FetchSessionCache;
 import io.ottla.broker.data.fetchsession.FetchSessionRequest;
 import io.ottla.broker.data.fetchsession.FetchTarget;
 import io.ottla.broker.data.follow.RangeReads;
+import io.ottla.broker.data.follow.lane.FetchChecksum;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Isolation;

@@ -84,17 +84,18 @@ final class BitFlips {
 
     /** Changes a response on its way to the address {@code receiver}. The sender must not share its memory. */
     void damage(BitFlip.Traffic traffic, int receiver, ApiMessage response) {
-        flipOf(traffic).ifPresent(flip -> flip.field().placesIn(response).forEach((partition, places) -> {
-            if (!places.isEmpty() && isDue(new Subject(receiver, partition))) {
-                ResponseField.Place place = cluster.anyOf(places);
-                int bit = flip.bits().any(place.bits(), cluster.random());
-                cluster.log()
-                        .trace("address %d gets %s of %s with bit %d of %d flipped"
-                                .formatted(receiver, flip.field(), partition, bit, place.value()));
-                place.flip(bit);
-                count++;
-            }
-        }));
+        flipOf(traffic)
+                .ifPresent(flip -> flip.field().placesIn(response).forEach((partition, places) -> {
+                    if (!places.isEmpty() && isDue(new Subject(receiver, partition))) {
+                        ResponseField.Place place = cluster.anyOf(places);
+                        int bit = flip.bits().any(place.bits(), cluster.random());
+                        cluster.log()
+                                .trace("address %d gets %s of %s with bit %d of %d flipped"
+                                        .formatted(receiver, flip.field(), partition, bit, place.value()));
+                        place.flip(bit);
+                        count++;
+                    }
+                }));
     }
 
     private Optional<BitFlip> flipOf(BitFlip.Traffic traffic) {

@@ -42,14 +42,18 @@ class FlippedBitsTest {
     @Test
     @Seeded(100)
     void aMirrorBecomesEqualToItsSource(Seeds seeds) {
-        assertThat(seeds.sum(FlippedBitsTest::betweenSites)).as("the flipped bits").isPositive();
+        assertThat(seeds.sum(FlippedBitsTest::betweenSites))
+                .as("the flipped bits")
+                .isPositive();
     }
 
     /** A run may fail, for it waits in vain for an end that is too high. */
     @Test
     @Seeded(20)
     void aBackupThatSucceedsHasAllRecords(Seeds seeds) {
-        assertThat(seeds.sum(FlippedBitsTest::ofBackups)).as("the runs that succeeded").isPositive();
+        assertThat(seeds.sum(FlippedBitsTest::ofBackups))
+                .as("the runs that succeeded")
+                .isPositive();
     }
 
     private static int ofBackups(long seed) {
@@ -67,10 +71,14 @@ class FlippedBitsTest {
                 cluster.runUntil("the run has ended", 10 * PATIENCE_MS, commands::isIdle);
                 if (commands.hasSucceeded()) {
                     succeeded++;
-                    List<SavedLog> logs = commands.points().getLast().topics().getFirst().logs();
+                    List<SavedLog> logs =
+                            commands.points().getLast().topics().getFirst().logs();
                     assertThat(logs).extracting(SavedLog::startOffset).containsOnly(0L);
                     assertThat(logs.stream().map(SavedLog::endOffset))
-                            .isEqualTo(cluster.checks().all().stream().filter(records -> records.id.topic().equals(ClusterClients.PLAIN)).map(CommittedRecords::end).toList());
+                            .isEqualTo(cluster.checks().all().stream()
+                                    .filter(records -> records.id.topic().equals(ClusterClients.PLAIN))
+                                    .map(CommittedRecords::end)
+                                    .toList());
                 }
             }
             return succeeded;
@@ -95,8 +103,10 @@ class FlippedBitsTest {
             cluster.grow();
             isolateActiveController(cluster);
             new Healing(cluster).run();
-            cluster.runUntil("all nodes know the latest metadata", PATIENCE_MS, () -> cluster.running().stream()
-                    .allMatch(cluster.metadata()::isKnownTo));
+            cluster.runUntil(
+                    "all nodes know the latest metadata",
+                    PATIENCE_MS,
+                    () -> cluster.running().stream().allMatch(cluster.metadata()::isKnownTo));
             assertThat(cluster.metadata().image().applied().epoch())
                     .as("the epoch of the metadata log")
                     .isLessThan(100);
@@ -108,9 +118,10 @@ class FlippedBitsTest {
 
     /** The node goes on to take commands and records, until it notices. */
     private static void isolateActiveController(SimulatedCluster cluster) {
-        cluster.runUntil("a controller is active", PATIENCE_MS, () -> cluster.operator()
-                .activeController()
-                .isPresent());
+        cluster.runUntil(
+                "a controller is active",
+                PATIENCE_MS,
+                () -> cluster.operator().activeController().isPresent());
         int alone = cluster.operator().activeController().orElseThrow().id;
         cluster.metadata().partitions().forEach(id -> cluster.operator().prefer(id, alone));
         cluster.run(JOINED_MS);
@@ -119,7 +130,11 @@ class FlippedBitsTest {
                 .flatMap(id -> Stream.of(id, -id))
                 .toList();
         cluster.network().separate(List.of(alone, -alone), others);
-        cluster.operator().configure(ClusterClients.PLAIN, "file.delete.delay.ms", "" + cluster.network().nowMs());
+        cluster.operator()
+                .configure(
+                        ClusterClients.PLAIN,
+                        "file.delete.delay.ms",
+                        "" + cluster.network().nowMs());
         cluster.run(ISOLATED_MS);
         cluster.network().mend();
         cluster.run(JOINED_MS);
@@ -139,8 +154,9 @@ class FlippedBitsTest {
             sites.source.clients().stopWriting();
             sites.await(ISOLATED_MS, () -> false);
             sites.heal();
-            sites.until("each mirror equals its source", () -> sites.copies().stream()
-                    .allMatch(id -> isCopied(sites, id)));
+            sites.until(
+                    "each mirror equals its source",
+                    () -> sites.copies().stream().allMatch(id -> isCopied(sites, id)));
             for (PartitionId id : sites.copies()) {
                 assertThat(sites.mirror.running())
                         .as("the start of %s", id)

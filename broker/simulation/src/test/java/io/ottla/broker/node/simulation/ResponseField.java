@@ -62,17 +62,20 @@ enum ResponseField {
         } else if (response instanceof ListOffsetsResponse listed && this == LISTED_OFFSET) {
             for (var topic : listed.topics()) {
                 for (var data : topic.partitions()) {
-                    places.put(topic.name() + "-" + data.partitionIndex(), List.of(ofLong(data.offset(), data::offset)));
+                    places.put(
+                            topic.name() + "-" + data.partitionIndex(), List.of(ofLong(data.offset(), data::offset)));
                 }
             }
         } else if (response instanceof OffsetForLeaderEpochResponse ends && this == EPOCH_END) {
             for (var topic : ends.topics()) {
                 for (var data : topic.partitions()) {
-                    places.put(topic.topic() + "-" + data.partition(), List.of(ofLong(data.endOffset(), data::endOffset)));
+                    places.put(
+                            topic.topic() + "-" + data.partition(), List.of(ofLong(data.endOffset(), data::endOffset)));
                 }
             }
         } else if (response instanceof FetchSnapshotResponse snapshot) {
-            snapshot.topics().forEach(topic -> topic.partitions().forEach(piece -> add.accept(METADATA_LOG, in(piece))));
+            snapshot.topics()
+                    .forEach(topic -> topic.partitions().forEach(piece -> add.accept(METADATA_LOG, in(piece))));
         } else if (response instanceof VoteResponse vote) {
             vote.topics().forEach(topic -> topic.partitions().forEach(data -> add.accept(METADATA_LOG, in(data))));
         }
@@ -142,7 +145,8 @@ enum ResponseField {
             // A leader may send damage from its disk, so the lengths cannot be trusted.
             for (int at = bytes.position();
                     at >= 0 && bytes.limit() - at >= RecordBatch.HEADER_SIZE;
-                    at += Math.max(RecordBatch.HEADER_SIZE, RecordBatch.at(bytes, at).sizeInBytes())) {
+                    at += Math.max(
+                            RecordBatch.HEADER_SIZE, RecordBatch.at(bytes, at).sizeInBytes())) {
                 places.add(field.apply(RecordBatch.at(bytes, at)));
             }
         }

@@ -31,7 +31,9 @@ class RestoredVolumesTest {
     void logsThatAreNewerThanTheMetadataKeepTheirRecords() throws IOException {
         cluster.log().expectFindings();
         BROKERS.forEach(node -> cluster.grow());
-        partition.await("five brokers", () -> BROKERS.stream().allMatch(cluster.metadata().image().nodes()::isActive));
+        partition.await(
+                "five brokers",
+                () -> BROKERS.stream().allMatch(cluster.metadata().image().nodes()::isActive));
         partition.create(BROKERS);
         partition.fill(2);
         VOTERS.forEach(this::takeSnapshot);
@@ -74,7 +76,10 @@ class RestoredVolumesTest {
         cluster.hosts().forEach(SimulatedHost::start);
         partition.await(
                 "all nodes serve",
-                () -> cluster.running().stream().filter(SimulatedProcess::isServing).count() == snapshots.size());
+                () -> cluster.running().stream()
+                                .filter(SimulatedProcess::isServing)
+                                .count()
+                        == snapshots.size());
     }
 
     private boolean areBothInSync() {

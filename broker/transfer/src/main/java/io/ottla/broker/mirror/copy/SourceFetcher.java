@@ -43,7 +43,6 @@ final class SourceFetcher {
     /** The time for which a partition's next response is awaited as a confirmation, before a new session brings one. */
     private static final int CONFIRM_AFTER_MS = 1_000;
 
-
     private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
 
     final PeerAddress address;

@@ -70,7 +70,8 @@ public final class FetchChecksum {
 
     private static long of(FetchRequest request) {
         FetchChecksum checksum = new FetchChecksum();
-        checksum.add(request.replicaState().replicaId()).add(request.replicaState().replicaEpoch());
+        checksum.add(request.replicaState().replicaId())
+                .add(request.replicaState().replicaEpoch());
         checksum.add(request.maxWaitMs()).add(request.minBytes()).add(request.maxBytes());
         checksum.add(request.sessionId()).add(request.sessionEpoch());
         for (FetchRequest.FetchTopic topic : request.topics()) {
@@ -95,7 +96,8 @@ public final class FetchChecksum {
             for (FetchResponse.PartitionData data : topic.partitions()) {
                 checksum.add(data.partitionIndex()).add(data.errorCode());
                 checksum.add(data.highWatermark()).add(data.lastStableOffset()).add(data.logStartOffset());
-                checksum.add(data.divergingEpoch().epoch()).add(data.divergingEpoch().endOffset());
+                checksum.add(data.divergingEpoch().epoch())
+                        .add(data.divergingEpoch().endOffset());
                 data.unknownTaggedFields().forEach(checksum::add);
             }
         }

@@ -1,12 +1,12 @@
 package io.ottla.broker.data.follow.lane;
 
-import io.ottla.wire.api.ErrorCode;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.Refusal;
 import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.api.VersionRange;
 import io.ottla.wire.message.ApiVersionsRequest;
 import io.ottla.wire.message.ApiVersionsResponse;

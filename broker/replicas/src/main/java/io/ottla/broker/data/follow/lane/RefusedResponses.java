@@ -48,6 +48,8 @@ public final class RefusedResponses {
 
     public List<Series> recent() {
         long nowMs = clockMs.getAsLong();
-        return byBroker.values().stream().filter(series -> !series.isOver(nowMs)).toList();
+        return byBroker.values().stream()
+                .filter(series -> !series.isOver(nowMs))
+                .toList();
     }
 }

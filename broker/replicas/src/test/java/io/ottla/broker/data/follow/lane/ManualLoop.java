@@ -1,7 +1,7 @@
 package io.ottla.broker.data.follow.lane;
 
-import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.peer.FetchMemory;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCalls;
@@ -20,7 +20,9 @@ import java.util.random.RandomGenerator;
 
 /** A loop in virtual time. A task runs at once, unless another one is running. */
 public final class ManualLoop implements PeerLoop {
-    final RefusedResponses refusals = new RefusedResponses(() -> 0, new MetricsRegistry().counter(MetricName.of("refused_total")));
+    final RefusedResponses refusals =
+            new RefusedResponses(() -> 0, new MetricsRegistry().counter(MetricName.of("refused_total")));
+
     private record Timer(long dueMs, Runnable task) {}
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();
@@ -37,7 +39,12 @@ public final class ManualLoop implements PeerLoop {
                 new Lanes.Resources(index -> this, memory.fresh()),
                 new Lanes.Resources(index -> this, memory.catchUp()),
                 loop -> new LeaderCalls(
-                        peers.get(), id -> Optional.of(new PeerAddress("leader", 1)), 1, brokerEpoch, 30_000, refusals));
+                        peers.get(),
+                        id -> Optional.of(new PeerAddress("leader", 1)),
+                        1,
+                        brokerEpoch,
+                        30_000,
+                        refusals));
     }
 
     @Override

@@ -127,13 +127,15 @@ final class ReplicaRules {
         List<Partition> electable = partitions.stream()
                 .filter(partition -> partition.replicas().stream().anyMatch(running::contains))
                 .toList();
-        List<Integer> awaited = Absences.of(state, electable.stream().flatMap(partition -> partition.replicas().stream()))
+        List<Integer> awaited = Absences.of(
+                        state, electable.stream().flatMap(partition -> partition.replicas().stream()))
                 .stopped();
         // With all its brokers, a partition's election needs no help. With none, there is no replica to elect.
         if (awaited.isEmpty()) {
             return finding.because(named(partitions) + absences.cause()).remedy(absences.remedy());
         }
-        String cause = named(partitions) + Absences.of(state, absences.stopped().stream()).cause();
+        String cause = named(partitions)
+                + Absences.of(state, absences.stopped().stream()).cause();
         String wait = " The election waits for " + Words.numbered("broker", awaited)
                 + ", which may have records that the running replicas lack.";
         return elect(finding.because(cause + wait), state, ownFirst(electable), absences.remedy());

@@ -235,9 +235,12 @@ record SignRules(int brokerId, Sign sign) {
 
     private Finding refusedResponses() {
         String responses = some(sign.amount(), "corrupt response");
-        return of(Kind.RESPONSES_REFUSED, "Broker " + brokerId + " has refused " + responses + " of broker " + sign.detail())
+        return of(
+                        Kind.RESPONSES_REFUSED,
+                        "Broker " + brokerId + " has refused " + responses + " of broker " + sign.detail())
                 .because("Bytes change on the way between the two brokers. The records are fetched again.")
-                .remedy("Check the network cards, cables and switches between the two brokers, or use TLS between them.");
+                .remedy(
+                        "Check the network cards, cables and switches between the two brokers, or use TLS between them.");
     }
 
     private Finding clock() {

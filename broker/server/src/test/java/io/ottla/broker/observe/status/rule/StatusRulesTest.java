@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.follow.KeptOffsets;
 import io.ottla.broker.net.Crowd;
-import io.ottla.broker.observe.status.Finding;
 import io.ottla.broker.observe.status.ClusterState.Folder;
 import io.ottla.broker.observe.status.ClusterState.Group;
 import io.ottla.broker.observe.status.ClusterState.Partition;
 import io.ottla.broker.observe.status.ClusterState.Presence;
 import io.ottla.broker.observe.status.ClusterState.Topic;
 import io.ottla.broker.observe.status.ClusterState.Transaction;
+import io.ottla.broker.observe.status.Finding;
 import io.ottla.broker.observe.status.Gap;
 import io.ottla.broker.observe.status.Kind;
 import io.ottla.broker.observe.status.Level;
