@@ -3,8 +3,6 @@ package io.ottla.broker.testing.call;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Runs some work for one caller at a time. All callers that arrive during a run share the next run, and its failure. So
@@ -12,29 +10,29 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class SharedRuns {
     private final Runnable work;
-    private final Lock turn = new ReentrantLock(true);
 
-    /** The outcome of the run that begins next. */
-    private final AtomicReference<CompletableFuture<Void>> next = new AtomicReference<>(new CompletableFuture<>());
+    /** The outcome of the run that begins next; null if no caller waits. The caller that sets it does the work. */
+    private final AtomicReference<CompletableFuture<Void>> next = new AtomicReference<>();
+
+    private volatile CompletableFuture<Void> latest = CompletableFuture.completedFuture(null);
 
     public SharedRuns(Runnable work) {
         this.work = work;
     }
 
     public void run() {
-        CompletableFuture<Void> outcome = next.get();
-        turn.lock();
-        try {
-            if (next.compareAndSet(outcome, new CompletableFuture<>())) {
-                var unused = outcome.completeAsync(
-                        () -> {
-                            work.run();
-                            return null;
-                        },
-                        Runnable::run);
-            }
-        } finally {
-            turn.unlock();
+        CompletableFuture<Void> own = new CompletableFuture<>();
+        CompletableFuture<Void> outcome = next.updateAndGet(shared -> shared == null ? own : shared);
+        if (outcome.equals(own)) {
+            latest.exceptionally(failure -> null).join();
+            latest = own;
+            next.set(null);
+            var unused = own.completeAsync(
+                    () -> {
+                        work.run();
+                        return null;
+                    },
+                    Runnable::run);
         }
         try {
             outcome.join();
