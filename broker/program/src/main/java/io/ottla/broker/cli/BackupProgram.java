@@ -10,6 +10,7 @@ import io.ottla.broker.backup.upkeep.Listing;
 import io.ottla.broker.backup.upkeep.RemovedPoints;
 import io.ottla.broker.backup.upkeep.Validation;
 import io.ottla.broker.cli.connect.CommandClient;
+import io.ottla.broker.cli.mirror.ReportedDelays;
 import io.ottla.broker.config.BackupPlace;
 import io.ottla.broker.node.machine.ObjectStores;
 import io.ottla.broker.peer.client.ClientClock;
@@ -160,7 +161,9 @@ final class BackupProgram extends ClientCommand {
 
     private static JsonObject create(BackupStore store, ParseResult parsed) throws IOException, InterruptedException {
         try (CommandClient brokers = connect(parsed)) {
-            return new Backup(brokers, store, BackupOptions.order(parsed)).run().toJson();
+            return new Backup(brokers, store, BackupOptions.order(parsed), ReportedDelays::at)
+                    .run()
+                    .toJson();
         }
     }
 

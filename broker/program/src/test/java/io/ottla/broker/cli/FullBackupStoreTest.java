@@ -13,6 +13,7 @@ import io.ottla.broker.backup.store.UnwrittenException;
 import io.ottla.broker.backup.upkeep.Validation;
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.connect.Connector;
+import io.ottla.broker.cli.mirror.ReportedDelays;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.ClientClock;
@@ -81,7 +82,7 @@ class FullBackupStoreTest {
         var servers = List.of(
                 new PeerAddress("127.0.0.1", site.broker.endpoints().getFirst().port()));
         try (var brokers = new CommandClient(new Connector(ClientSecurity.NONE), servers)) {
-            new Backup(brokers, store(), order).run();
+            new Backup(brokers, store(), order, ReportedDelays::at).run();
         }
     }
 

@@ -11,6 +11,7 @@ import io.ottla.broker.backup.upkeep.RemovedPoints;
 import io.ottla.broker.backup.upkeep.Validation;
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.connect.Connector;
+import io.ottla.broker.cli.mirror.ReportedDelays;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerCalls;
@@ -74,8 +75,12 @@ final class PastRuns implements ClientClock {
     }
 
     CommandRun create(String... options) throws InterruptedException {
-        return run((brokers, objects) ->
-                new Backup(brokers, objects, BackupOptions.order(parse(BackupOptions.create(), options))).run());
+        return run((brokers, objects) -> new Backup(
+                        brokers,
+                        objects,
+                        BackupOptions.order(parse(BackupOptions.create(), options)),
+                        ReportedDelays::at)
+                .run());
     }
 
     CommandRun restore(String... options) throws InterruptedException {

@@ -40,10 +40,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** One run of {@code ottla backup create}. The point is incomplete if the job has problems by then. */
-public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
+public record Backup(BrokerCalls brokers, BackupStore store, Order order, MirrorDelays delays) {
+
+    /** Asks a leader about its mirrors. */
+    @FunctionalInterface
+    public interface MirrorDelays {
+        /** The returned function tells why a partition may lack records of its source; empty if it keeps up. */
+        Function<TopicPartition, Optional<String>> at(BrokerCalls brokers, int leader);
+    }
 
     /**
      * @param isFull true to copy all records anew
@@ -156,6 +164,7 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order) {
         forbidden.forEach(draft::lack);
         draft.addGaps(new MirrorCheck(
                         brokers,
+                        delays,
                         job(),
                         survey.mirrorSources(),
                         order.selection().accepted())

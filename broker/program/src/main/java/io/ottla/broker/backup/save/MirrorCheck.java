@@ -1,10 +1,7 @@
 package io.ottla.broker.backup.save;
 
 import io.ottla.broker.backup.job.Job;
-import io.ottla.broker.mirror.report.MirrorField;
-import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.broker.observe.status.Names;
-import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Topics;
@@ -18,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Finds the saved mirrors that lack records of their source. A point of such a mirror is older than its time says. For
@@ -26,10 +24,8 @@ import java.util.TreeMap;
  * @param sources the name of each mirror's source, by the mirror's topic
  * @param accepted the names of the gaps that the user has accepted
  */
-record MirrorCheck(BrokerCalls brokers, Job job, Map<String, String> sources, Set<String> accepted) {
-    /** From this lag on, {@code ottla status} also warns. */
-    private static final long LAG_MAX_MS = 60_000;
-
+record MirrorCheck(
+        BrokerCalls brokers, Backup.MirrorDelays delays, Job job, Map<String, String> sources, Set<String> accepted) {
     /** Returns a gap for each source whose mirrors are behind. A gap that is not accepted makes the point incomplete. */
     List<Gap> run() throws IOException, InterruptedException {
         if (sources.isEmpty()) {
@@ -51,7 +47,7 @@ record MirrorCheck(BrokerCalls brokers, Job job, Map<String, String> sources, Se
     }
 
     private List<Gap> find() throws IOException {
-        Map<Integer, Map<TopicPartition, PartitionReport>> byLeader = new HashMap<>();
+        Map<Integer, Function<TopicPartition, Optional<String>>> byLeader = new HashMap<>();
         Map<String, Map<String, String>> reasonsBySource = new TreeMap<>();
         for (var topic : Topics.all(brokers).topics()) {
             if (!sources.containsKey(topic.name())) {
@@ -59,9 +55,8 @@ record MirrorCheck(BrokerCalls brokers, Job job, Map<String, String> sources, Se
             }
             for (var partition : topic.partitions()) {
                 var name = new TopicPartition(topic.name(), partition.partitionIndex());
-                PartitionReport report = byLeader.computeIfAbsent(partition.leaderId(), this::reportsOf)
-                        .get(name);
-                reasonOf(report)
+                byLeader.computeIfAbsent(partition.leaderId(), leader -> delays.at(brokers, leader))
+                        .apply(name)
                         .ifPresent(reason -> reasonsBySource
                                 .computeIfAbsent(sources.get(topic.name()), first -> new TreeMap<>())
                                 .putIfAbsent(topic.name(), name + ": " + reason));
@@ -75,38 +70,5 @@ record MirrorCheck(BrokerCalls brokers, Job job, Map<String, String> sources, Se
                         + reasons.values().iterator().next() + ")",
                 "See 'ottla mirror status'. Until the mirrors catch up or are promoted, no old point is removed.")));
         return gaps;
-    }
-
-    private Map<TopicPartition, PartitionReport> reportsOf(int leader) {
-        Map<TopicPartition, PartitionReport> reports = new HashMap<>();
-        try {
-            if (leader >= 0) {
-                MirrorField.reports(brokers.preferring(leader)).stream()
-                        .flatMap(source -> source.partitions().stream())
-                        .forEach(report -> reports.put(report.partition(), report));
-            }
-        } catch (IOException silent) {
-            // The leader's partitions have no report, and so count as behind.
-        }
-        return reports;
-    }
-
-    /** @param report null if the leader has none */
-    private static Optional<String> reasonOf(PartitionReport report) {
-        if (report == null) {
-            return Optional.of("no leader reports on the mirror, or the user lacks Describe on the cluster");
-        }
-        if (report.trouble().isPresent()) {
-            return report.trouble();
-        }
-        if (!report.hasReachedSource()) {
-            return Optional.of("the source has not responded yet");
-        }
-        if (report.isFirstCopy() && report.lagRecords() > 0) {
-            return Optional.of("the first copy is not finished");
-        }
-        return report.lagMs() >= LAG_MAX_MS
-                ? Optional.of("it is " + Words.span(report.lagMs()) + " behind")
-                : Optional.empty();
     }
 }

@@ -8,6 +8,7 @@ import io.ottla.broker.backup.restore.Restore;
 import io.ottla.broker.backup.restore.Wish;
 import io.ottla.broker.backup.save.Backup;
 import io.ottla.broker.backup.store.BackupStore;
+import io.ottla.broker.cli.mirror.ReportedDelays;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Encoder;
@@ -63,7 +64,7 @@ final class BackupCommands implements AutoCloseable {
     }
 
     void create(Backup.Order order) {
-        begin((brokers, store) -> new Backup(brokers, store, order).run());
+        begin((brokers, store) -> new Backup(brokers, store, order, ReportedDelays::at).run());
     }
 
     void restore(Wish wish) {
