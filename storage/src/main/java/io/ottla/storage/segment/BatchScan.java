@@ -114,9 +114,9 @@ final class BatchScan {
     }
 
     /** Lets the scan go on after bad sectors and {@linkplain BatchVisitor#knownDamageEnd known damage}. Neither is a sign of a lost write. */
-    void passKnownDamage(LongUnaryOperator endAt) {
+    void passKnownDamage(LongUnaryOperator endAt, boolean withBadSectors) {
         knownDamageEnd = endAt;
-        passesBadSectors = true;
+        passesBadSectors = withBadSectors;
     }
 
     /** Moves to the next good batch; returns false when there is none. */
@@ -286,8 +286,7 @@ final class BatchScan {
     private boolean isFollowedByGoodBatch() throws IOException {
         BatchScan ahead = new BatchScan(ByteBuffer.allocate(HEADERS_BYTES));
         ahead.start(file, sizeBytes, bounds);
-        ahead.knownDamageEnd = knownDamageEnd;
-        ahead.passesBadSectors = passesBadSectors;
+        ahead.passKnownDamage(knownDamageEnd, passesBadSectors);
         ahead.next = next;
         ahead.nextOffset = nextOffset;
         return ahead.advance();

@@ -32,6 +32,11 @@ public interface BatchVisitor {
         return 0;
     }
 
+    /** True if a recovery goes on after a bad sector, which is no sign of a lost write. */
+    default boolean passesBadSectors() {
+        return true;
+    }
+
     /**
      * Returns a reason to take a batch for damaged if it is the segment's last good one. The CRC covers neither its
      * offset nor its leader epoch. Only a recovery asks, and then ends the segment before the batch.

@@ -27,7 +27,7 @@ final class SegmentRecovery {
         List<AbortedTransaction> formerlyAborted = indexes.rewind();
         BatchScan scan = new BatchScan(block);
         scan.start(log, segment.sizeBytes(), bounds);
-        scan.passKnownDamage(visitor::knownDamageEnd);
+        scan.passKnownDamage(visitor::knownDamageEnd, visitor.passesBadSectors());
         int goodBytes = 0;
         long nextOffset = bounds.firstOffset();
         while (scan.advance()) {

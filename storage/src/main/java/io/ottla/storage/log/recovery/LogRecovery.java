@@ -46,7 +46,7 @@ import org.slf4j.Logger;
  *       transaction then counts as committed, unless the transaction index lists it as aborted.
  *   <li>After the recovery point, the log ends at the first damaged batch. A replica whose process was only killed
  *       keeps the later batches, since the other replicas may be damaged there. So does one that knew of the damage.
- *       Every log keeps the batches after a bad sector.
+ *       Every log but the metadata log keeps the batches after a bad sector.
  * </ul>
  *
  * <p>An instance recovers one folder. Any thread may run it, and then hands the result to the log's owner.
@@ -302,7 +302,8 @@ public final class LogRecovery {
                         >= segments.get(index + 1).baseOffset();
         boolean isWhole = folder.expected().has(Kept.ALL_WRITES)
                 && listCheck.sizeOf(segment).orElse(-1) == segment.sizeBytes();
-        boolean mayBeTorn = !flushed && !isKnown && !isWhole && !end.isReadError();
+        boolean isPassed = end.isReadError() && request.keepsBatchesAfterBadSectors();
+        boolean mayBeTorn = !flushed && !isKnown && !isWhole && !isPassed;
         boolean isEndOfLog = mayBeTorn && end.nextOffset() >= request.flushedEndOffset();
         if (isEndOfLog) {
             takeOutFrom(index + 1);

@@ -47,6 +47,11 @@ record RecoveredBatches(FoundLog found, EpochRecovery epochs, ProducerRecovery p
         return found.knownDamageEnd(offset);
     }
 
+    @Override
+    public boolean passesBadSectors() {
+        return found.request().keepsBatchesAfterBadSectors();
+    }
+
     /** With an offset or a leader epoch that is too high, the log would seem to be the best one of its partition. */
     @Override
     public Optional<String> doubtLast(RecordBatch batch, long dueOffset) {

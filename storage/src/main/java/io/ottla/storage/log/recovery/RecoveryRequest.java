@@ -33,6 +33,11 @@ public record RecoveryRequest(
         return new RecoveryRequest(partition, folder, config, producerSettings, checkpoint, false, nowMs, droppedPages);
     }
 
+    /** False for the metadata log, which cannot be read past a hole. Raft copies all that follows the hole again. */
+    boolean keepsBatchesAfterBadSectors() {
+        return !partition.topic().equals("__cluster_metadata");
+    }
+
     boolean isTiered() {
         return config.tier().isEnabled();
     }
