@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
 import io.ottla.broker.security.audit.AuditLine;
+import io.ottla.storage.segment.Damage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -82,19 +83,21 @@ final class NodeLogs extends AppenderBase<ILoggingEvent> implements AutoCloseabl
             } else if (event.getLevel() == Level.WARN) {
                 warnings.add(event.getFormattedMessage());
             } else if (event.getLevel() == Level.ERROR && (cause != null || !expectsFindings)) {
-                note(event.getFormattedMessage(), cause);
+                note(source.host, event.getFormattedMessage(), cause);
             }
         }
     }
 
-    void fatal(int node, Throwable cause) {
-        trace("node " + node + " has failed: " + cause);
-        note("node " + node + " has failed: " + cause.getMessage(), new ThrowableProxy(cause));
+    void fatal(SimulatedHost host, Throwable cause) {
+        trace("node " + host.id + " has failed: " + cause);
+        note(host, "node " + host.id + " has failed: " + cause.getMessage(), new ThrowableProxy(cause));
     }
 
-    private void note(String message, IThrowableProxy cause) {
+    private void note(SimulatedHost host, String message, IThrowableProxy cause) {
         String text = message + (cause == null ? "" : "\n" + ThrowableProxyUtil.asString(cause));
-        if (EXPECTED.stream().noneMatch(text::contains)) {
+        // A failed directory refuses each read, which its node takes for a bad sector.
+        boolean isOfFailedDir = host.hasFailedDir() && text.contains(Damage.BAD_SECTOR);
+        if (!isOfFailedDir && EXPECTED.stream().noneMatch(text::contains)) {
             errors.add(text);
         }
     }

@@ -142,6 +142,9 @@ final class SimulatedConnections implements PeerCalls {
 
         private void answer(ApiMessage response) {
             if (response instanceof FetchResponse fetch && cluster.plan().passesForKafka(port.address)) {
+                fetch.unknownTaggedFields(fetch.unknownTaggedFields().stream()
+                        .filter(field -> field.tag() != PrivateTags.CHECKSUM)
+                        .toList());
                 fetch.responses()
                         .forEach(topic -> topic.partitions()
                                 .forEach(data -> data.unknownTaggedFields(data.unknownTaggedFields().stream()

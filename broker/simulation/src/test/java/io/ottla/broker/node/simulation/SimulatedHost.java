@@ -148,7 +148,6 @@ final class SimulatedHost {
 
     /** Notes that the process has ended by itself. Only a full or failed disk is a reason for a fatal error. */
     void exited(Optional<Throwable> fatal) {
-        kill();
         boolean haveMostForgotten =
                 2 * cluster.hosts().stream().filter(host -> host.hasLostVotes).count() > ClusterPlan.VOTERS;
         if (haveMostForgotten
@@ -156,8 +155,9 @@ final class SimulatedHost {
                         .anyMatch(OtherHistoryException.class::isInstance)) {
             cluster.excuses().use(Excuse.LOST_CONTROLLERS, "node " + id);
         } else {
-            fatal.ifPresent(cause -> cluster.log().fatal(id, cause));
+            fatal.ifPresent(cause -> cluster.log().fatal(this, cause));
         }
+        kill();
     }
 
     /** Notes that the node's metadata log was emptied or rolled back. */
