@@ -18,7 +18,7 @@ record PartitionFiles(PartitionId id, SimulatedCluster cluster) {
 
     /** The segments of the host's log. The result of a compaction counts from the moment at which a start would use it. */
     List<Path> segmentsOn(SimulatedHost host) {
-        return on(host, this::isOwnFolder)
+        return on(host, logFolderOn(host))
                 .filter(file -> StoredFiles.isSegment(file) || file.toString().endsWith(".log.swap"))
                 .toList();
     }
@@ -79,7 +79,12 @@ record PartitionFiles(PartitionId id, SimulatedCluster cluster) {
                 .anyMatch(former -> text.contains(former.topicId().toString()));
     }
 
-    /** At the end of a move between data folders, the copy is the only log for a moment. */
+    /** The copy of a move between log directories counts only at the move's end, when it is the only log for a moment. */
+    private Predicate<Path> logFolderOn(SimulatedHost host) {
+        Predicate<Path> isCurrent = folder -> folder.endsWith(id.folderName());
+        return on(host, isCurrent).findAny().isPresent() ? isCurrent : this::isOwnFolder;
+    }
+
     private boolean isOwnFolder(Path folder) {
         String name = folder.getFileName().toString();
         String own = id.folderName();
