@@ -69,6 +69,21 @@ class OutOfFilesTest {
         assertThat(bed.readAll(0)).containsEntry(0L, "a").containsEntry(1L, "d").hasSize(2);
     }
 
+    @Test
+    void aTruncationWaitsUntilAFailedWriteIsUndone() {
+        bed.open();
+        bed.append("a");
+        bed.stage(bed.batch("b"));
+        allowOpenFiles(0);
+        assertThatThrownBy(bed.log::write).isInstanceOf(Shortage.class);
+
+        assertThatThrownBy(() -> bed.log.truncateFullyAndStartAt(5, bed.nowMs)).isInstanceOf(Shortage.class);
+
+        allowOpenFiles(Integer.MAX_VALUE);
+        bed.log.truncateFullyAndStartAt(5, bed.nowMs);
+        assertThat(bed.append("c")).isEqualTo(5);
+    }
+
     /** Consumers may read before the failed write is undone. They need the last stable offset. */
     @Test
     void keepsTheLastStableOffsetUntilAFailedWriteIsUndone() {

@@ -84,12 +84,10 @@ public final class LogGuard {
         }
     }
 
-    /** Runs a step that can be neither repeated nor undone. Any error, even a shortage, ends the use of the log. */
+    /** Runs a step that can be neither repeated nor undone. Any error in the step, even a shortage, ends the use of the log. */
     public <T> T run(String doing, Step<T> step) {
-        return runBeside(doing, () -> {
-            settle();
-            return step.run();
-        });
+        begin(doing);
+        return runBeside(doing, step);
     }
 
     /**
