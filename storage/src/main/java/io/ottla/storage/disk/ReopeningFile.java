@@ -61,6 +61,11 @@ final class ReopeningFile implements DiskFile {
     }
 
     @Override
+    public int sectorBytes() {
+        return handle.file().sectorBytes();
+    }
+
+    @Override
     public long size() throws IOException {
         return use(DiskFile::size);
     }

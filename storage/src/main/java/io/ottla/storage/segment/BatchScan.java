@@ -312,6 +312,15 @@ final class BatchScan {
         return Damage.BAD_SECTOR.equals(damage);
     }
 
+    /** Passes the last {@link #damage} and its markers to {@code visitor}, as far as they lie between these offsets. */
+    void reportDamage(long from, long to, BatchVisitor visitor) throws IOException {
+        if (damage != null) {
+            Damage skipped = skipped();
+            visitor.passDamage(Math.max(from, skipped.fromOffset()), Math.min(to, skipped.toOffset()));
+            reportDamagedMarkers(from, to, visitor);
+        }
+    }
+
     /**
      * Passes the transaction markers in the last {@link #damage} to {@code visitor}. The header of a damaged marker
      * usually still names the producer. Only reports offsets from {@code from} to {@code to} (exclusive).

@@ -24,7 +24,7 @@ public interface BatchVisitor {
      */
     default void passDamagedMarker(long producerId, long offset) {}
 
-    /** Called when a recovery skips damaged batches, which end before {@code toOffset}. */
+    /** Called when damaged batches are skipped, which end before {@code toOffset}. The range may be empty. */
     default void passDamage(long fromOffset, long toOffset) {}
 
     /** The end of the damage at this offset, if an earlier run has found any; otherwise 0. A recovery goes on after it. */

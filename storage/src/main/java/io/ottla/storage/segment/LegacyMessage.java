@@ -63,7 +63,7 @@ public final class LegacyMessage {
         byte magic = start.get(MAGIC_AT);
         if (length < (magic == 0 ? V0_LENGTH_MIN : V1_LENGTH_MIN)
                 || length > end - position - RecordBatch.LENGTH_PREFIX_SIZE
-                || start.getInt(CRC_AT) != crcOf(file, position + MAGIC_AT, length - Integer.BYTES)) {
+                || !hasCrc(start.getInt(CRC_AT), file, position + MAGIC_AT, length - Integer.BYTES)) {
             return Optional.empty();
         }
         return Optional.of(header(start.getLong(0), length, timestamp(start)));
@@ -74,17 +74,18 @@ public final class LegacyMessage {
         return hasMagic(stored) ? header(stored.baseOffset(), stored.length(), timestamp(stored.bytes())) : stored;
     }
 
-    private static int crcOf(LogFile file, long from, int count) throws IOException {
+    /** False if the file ends within these bytes, or has a bad sector there. */
+    private static boolean hasCrc(int stated, LogFile file, long from, int count) throws IOException {
         CRC32 crc = new CRC32();
         ByteBuffer block = ByteBuffer.allocate(Math.min(count, BLOCK_BYTES));
         for (int done = 0; done < count; done += block.limit()) {
             block.clear().limit(Math.min(block.capacity(), count - done));
             if (file.read(from + done, block) < block.limit()) {
-                return 0;
+                return false;
             }
             crc.update(block.flip());
         }
-        return (int) crc.getValue();
+        return (int) crc.getValue() == stated;
     }
 
     private static RecordBatch header(long offset, int length, long timestamp) {

@@ -357,13 +357,13 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         BatchScan scan =
                 new BatchScan(ByteBuffer.allocate(Math.clamp(sizeBytes, RecordBatch.HEADER_SIZE, LONG_SCAN_BYTES)));
         boolean found = batches().start(scan, offset, sizeBytes);
-        scan.reportDamagedMarkers(offset, endOffset, visitor);
+        scan.reportDamage(offset, endOffset, visitor);
         while (found && scan.batch().baseOffset() < endOffset) {
             if (scan.batch().lastOffset() >= offset) {
                 scan.show(this, visitor);
             }
             found = scan.advance();
-            scan.reportDamagedMarkers(offset, endOffset, visitor);
+            scan.reportDamage(offset, endOffset, visitor);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.ottla.storage.log.append;
 
+import io.ottla.storage.log.state.LogHealth;
+import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.producer.AppendVerdict;
 import io.ottla.storage.producer.ProducerAppend;
@@ -25,18 +27,21 @@ final class DuplicateSearch implements BatchVisitor {
     static final int BATCHES_MAX = 1_000;
 
     private final ProducerAppend.Records wanted;
+    private final LogHealth health;
     private Optional<AppendVerdict> found = Optional.empty();
     /** The batches that were seen. Each step counts as one more, since compaction may have left it without any. */
     private int batches;
 
-    private DuplicateSearch(ProducerAppend.Records wanted) {
+    private DuplicateSearch(ProducerAppend.Records wanted, LogHealth health) {
         this.wanted = wanted;
+        this.health = health;
     }
 
     /** Returns the verdict {@link AppendVerdict.Duplicate} if the log has {@code records} before {@code endOffset}. */
-    static Optional<AppendVerdict> find(ProducerAppend.Records records, long endOffset, Segments segments)
+    static Optional<AppendVerdict> find(ProducerAppend.Records records, long endOffset, LogState log)
             throws IOException {
-        DuplicateSearch search = new DuplicateSearch(records);
+        DuplicateSearch search = new DuplicateSearch(records, log.health);
+        Segments segments = log.segments;
         long end = endOffset;
         while (end > segments.first().baseOffset() && search.found.isEmpty() && search.batches < BATCHES_MAX) {
             LogSegment segment = segments.get(segments.floor(end - 1));
@@ -46,6 +51,12 @@ final class DuplicateSearch implements BatchVisitor {
             end = start;
         }
         return search.found;
+    }
+
+    /** The wanted batch may be among the damaged ones, so the {@link ProducerDoubts} must know of them. */
+    @Override
+    public void passDamage(long fromOffset, long toOffset) {
+        health.noteDamage(fromOffset, toOffset);
     }
 
     @Override

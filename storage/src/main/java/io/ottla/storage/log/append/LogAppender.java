@@ -149,8 +149,7 @@ public final class LogAppender implements LogGuard.Staging {
         if (verdict instanceof AppendVerdict.Rejected && request.origin() == AppendOrigin.CLIENT) {
             OptionalLong endOffset = log.producers.forgottenBefore(records, log.health.hasHiddenBatches());
             if (endOffset.isPresent()) {
-                return DuplicateSearch.find(records, endOffset.getAsLong(), log.segments)
-                        .orElse(verdict);
+                return DuplicateSearch.find(records, endOffset.getAsLong(), log).orElse(verdict);
             }
         }
         return verdict;

@@ -61,15 +61,14 @@ public final class ProducerReplay implements BatchVisitor {
         for (int i = Math.max(0, segments.floor(producers.endOffset()));
                 i <= last && producers.endOffset() < endOffset;
                 i++) {
+            long toOffset = i < last ? segments.get(i + 1).baseOffset() : endOffset;
             try {
-                segments.get(i).forEachBatch(producers.endOffset(), endOffset, this);
+                segments.get(i).forEachBatch(producers.endOffset(), toOffset, this);
             } catch (NoSuchFileException missing) {
                 if (!health.isRepairable()) {
                     throw missing;
                 }
-                health.noteDamage(
-                        segments.get(i).baseOffset(),
-                        i < last ? segments.get(i + 1).baseOffset() : endOffset);
+                health.noteDamage(segments.get(i).baseOffset(), toOffset);
             }
         }
         producers.advanceTo(endOffset);
@@ -94,6 +93,11 @@ public final class ProducerReplay implements BatchVisitor {
     public void passDamagedBatch(RecordBatch header) {
         producers.advanceTo(header.nextOffset());
         health.noteDamage(header.baseOffset(), header.nextOffset());
+    }
+
+    @Override
+    public void passDamage(long fromOffset, long toOffset) {
+        health.noteDamage(fromOffset, toOffset);
     }
 
     @Override
