@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
  *   Greeted ─failed at another cluster─► Connecting, for a greeting in the oldest version
  *   Open ─lost with calls─► Paused
  *   Open ─lost without calls─► Idle
- *   Open ─login ends soon, key is worn, or host has moved─► Connecting, or Idle without calls
+ *   Open ─login ends soon, key is worn, host has moved, or a version was missing─► Connecting, or Idle without calls
  *   any ─close─► Closed
  * </pre>
  *
@@ -44,6 +44,9 @@ final class PeerConnection {
      * soon as a sent call times out, even if earlier calls still have time.
      */
     private static final int SILENCE_MS = 2_000;
+
+    /** After a call was refused for its version, a new connection asks again. The network may have changed the list. */
+    static final int DOUBTED_VERSIONS_MS = 5_000;
 
     /**
      * Describes two timeouts: that of the connection, and that of a call that waits for the connection. They share one
@@ -275,7 +278,7 @@ final class PeerConnection {
         return new State.Connecting(greetingVersion, nowMs + settings.times().connectMs());
     }
 
-    private void sendAll(State.Open open) {
+    private void sendAll(State.Open open, long nowMs) {
         for (PendingCall<?> call = calls.nextUnsent(); call != null; call = calls.nextUnsent()) {
             VersionRange known = open.versions().of(call.call().api());
             VersionRange common = call.commonVersions(known);
@@ -285,6 +288,7 @@ final class PeerConnection {
                         + call.call().api().apiName() + ", and this node sends "
                         + call.call().versions();
                 refuse(call, Refusal.Cause.UNSUPPORTED_VERSION, detail, 0);
+                state = new State.Open(open.versions(), Math.min(open.renewMs(), nowMs + DOUBTED_VERSIONS_MS));
             } else {
                 send(call, common.highest());
             }
@@ -324,7 +328,7 @@ final class PeerConnection {
             if (settings.login().isPresent()) {
                 logIn(settings.login().get(), versions, nowMs);
             } else {
-                open(versions, Long.MAX_VALUE);
+                open(versions, Long.MAX_VALUE, nowMs);
             }
         } else if (versions.error() == ErrorCode.UNSUPPORTED_VERSION
                 && next.version() < greeted.greeting().version()) {
@@ -342,10 +346,10 @@ final class PeerConnection {
         }
     }
 
-    private void open(Greeting.Versions versions, long renewMs) {
+    private void open(Greeting.Versions versions, long renewMs, long nowMs) {
         State.Open open = new State.Open(versions, renewMs);
         state = open;
-        sendAll(open);
+        sendAll(open, nowMs);
     }
 
     private void logIn(ClientLogin own, Greeting.Versions versions, long nowMs) {
@@ -368,7 +372,7 @@ final class PeerConnection {
                 work.frames.add(next);
             } else {
                 long sessionMs = loggingIn.login().sessionMs();
-                open(loggingIn.versions(), sessionMs <= 0 ? Long.MAX_VALUE : nowMs + sessionMs / 2);
+                open(loggingIn.versions(), sessionMs <= 0 ? Long.MAX_VALUE : nowMs + sessionMs / 2, nowMs);
             }
         } catch (LoginException e) {
             giveUp(Refusal.Cause.NO_LOGIN, e.getMessage(), nowMs);
@@ -381,7 +385,7 @@ final class PeerConnection {
      */
     private void sendOrRenew(State.Open open, long nowMs) {
         if (nowMs < open.renewMs()) {
-            sendAll(open);
+            sendAll(open, nowMs);
         } else if (!calls.hasSent()) {
             over(calls.hasUnsent() ? connect(Greeting.NEWEST, nowMs) : new State.Idle());
         }

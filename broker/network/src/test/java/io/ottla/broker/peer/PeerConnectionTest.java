@@ -57,6 +57,21 @@ class PeerConnectionTest {
         assertThat(socket.closes).isZero();
     }
 
+    /** A flipped bit in the list of versions would otherwise stop the calls for as long as the connection lasts. */
+    @Test
+    void aMissingVersionIsAskedForAgainOnANewConnection() {
+        socket.call("a");
+        socket.open(0, 0);
+        socket.sleep(PeerConnection.DOUBTED_VERSIONS_MS);
+
+        socket.call("b");
+        socket.open(0, 4);
+        socket.answerHeartbeat(7);
+
+        assertThat(socket.connects).isEqualTo(2);
+        assertThat(socket.outcomes.getLast()).isEqualTo(FakeSocket.answered(7, 4));
+    }
+
     /** A node answers an ApiVersions request of an unknown version in version 0 (KIP-511). */
     @Test
     void anOlderNodeIsGreetedAgainInAVersionThatItKnows() {
