@@ -120,7 +120,8 @@ final class StoredCopies {
 
     private boolean lacks(SimulatedHost host, RecordBatch tombstone) {
         NavigableSet<Long> found = on(host);
-        return !found.contains(tombstone.baseOffset())
+        // Compaction rewrites a tombstone, so its bytes would not do.
+        return !placesOn(host).contains(AcceptedLosses.placeOf(tombstone))
                 && (found.higher(tombstone.baseOffset()) == null
                         || (records.isSpoiled(host) && accepted.isHarmed(host, tombstone)));
     }
