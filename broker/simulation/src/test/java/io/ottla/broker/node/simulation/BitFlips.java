@@ -10,6 +10,7 @@ import io.ottla.wire.message.OffsetForLeaderEpochResponse;
 import io.ottla.wire.message.VoteResponse;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -51,7 +52,7 @@ final class BitFlips {
 
     /** Flips bits within the cluster. */
     void strike() {
-        beginAny(BitFlip.Traffic.RAFT);
+        beginAny(cluster.anyOf(List.of(BitFlip.Traffic.REPLICATION, BitFlip.Traffic.RAFT)));
     }
 
     /** Flips bits while a node loses its power and returns. Returns the time until writes must go on. */
