@@ -18,7 +18,7 @@ import java.util.Optional;
  * Flips single bits in the responses of a cluster's nodes, as a faulty network card does without TLS.
  *
  * <p>A node may trust a number that two responses in a row have told. So after a flip, a node gets the same field
- * intact for a few times.
+ * intact for a few times, and its next flip hits another bit. The two responses may belong to different calls.
  */
 final class BitFlips {
     private static final int FLIPPED_ONE_IN = 2;
@@ -30,6 +30,8 @@ final class BitFlips {
 
     /** The number of responses that stay intact after a flip. */
     private final Map<Subject, Integer> intactLeft = new HashMap<>();
+
+    private final Map<Subject, Integer> lastBits = new HashMap<>();
 
     private int count;
 
@@ -87,9 +89,11 @@ final class BitFlips {
     void damage(BitFlip.Traffic traffic, int receiver, ApiMessage response) {
         flipOf(traffic)
                 .ifPresent(flip -> flip.field().placesIn(response).forEach((partition, places) -> {
-                    if (!places.isEmpty() && isDue(new Subject(receiver, partition))) {
+                    Subject subject = new Subject(receiver, partition);
+                    if (!places.isEmpty() && isDue(subject)) {
                         ResponseField.Place place = cluster.anyOf(places);
-                        int bit = flip.bits().any(place.bits(), cluster.random());
+                        int any = flip.bits().any(place.bits(), cluster.random());
+                        int bit = lastBits.merge(subject, any, (last, next) -> last.equals(next) ? next ^ 1 : next);
                         cluster.log()
                                 .trace("address %d gets %s of %s with bit %d of %d flipped"
                                         .formatted(receiver, flip.field(), partition, bit, place.value()));
