@@ -2,8 +2,10 @@ package io.ottla.storage.log.append;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.LogTestBed;
 import io.ottla.wire.api.ErrorCode;
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +60,22 @@ class DuplicateSearchTest {
 
         assertOutOfOrder(send(PRODUCER, 0, "a"));
         assertOutOfOrder(send(PRODUCER, 4, "after a gap"));
+    }
+
+    /** The producer would take a new epoch after OUT_OF_ORDER_SEQUENCE_NUMBER, and send the batch a second time. */
+    @Test
+    void aReplicaLetsTheProducerRetryABatchThatABadSectorHides() throws IOException {
+        bed.open();
+        send(PRODUCER, 0, "a".repeat(SimulatedDisk.BAD_SECTOR_BYTES));
+        send(PRODUCER, 1, "b");
+        send(PRODUCER, 2, "c");
+        bed.restart().log.health().watch(() -> {});
+        bed.simulatedDisk().breakSector(bed.folder.resolve("00000000000000000000.log"), 0);
+
+        assertThat(send(PRODUCER, 0, "a"))
+                .isInstanceOfSatisfying(
+                        StageResult.Rejected.class,
+                        rejected -> assertThat(rejected.error()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR));
     }
 
     @Test
