@@ -48,7 +48,7 @@ final class BitFlips implements Firewall.Noise {
     }
 
     /** Returns the time until writes go on after the fault. Then each node leads, so that the others follow its log. */
-    static Optional<Duration> inReplication(ThreeNodes nodes) throws InterruptedException {
+    static Optional<Duration> inReplication(ThreeNodes nodes) throws IOException, InterruptedException {
         List<Firewall> firewalls = List.of(nodes.firewall(1), nodes.firewall(2), nodes.firewall(3));
         BitFlips flips = new BitFlips();
         firewalls.forEach(firewall -> firewall.disturb(flips));
@@ -66,6 +66,13 @@ final class BitFlips implements Firewall.Noise {
             }
             nodes.patience()
                     .await("a write", () -> nodes.numbers().timeToWrite().isPresent());
+        }
+        nodes.operator().findsOnly("responses-refused");
+        // The finding would last for ten minutes, but the exchange of a network card ends it too.
+        for (int id = 1; id <= 3 && nodes.operator().isPresent(); id++) {
+            nodes.stop(id);
+            nodes.start(id);
+            nodes.awaitInSync();
         }
         return pause;
     }

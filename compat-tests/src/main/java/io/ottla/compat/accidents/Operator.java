@@ -72,6 +72,17 @@ public final class Operator {
                         .equals(List.of(kind, kind, kind)));
     }
 
+    /** Waits until there are problems, and all have this kind. */
+    void findsOnly(String kind) throws InterruptedException {
+        await(
+                "only " + kind,
+                answer -> answer.problems().stream()
+                        .map(Finding::kind)
+                        .distinct()
+                        .toList()
+                        .equals(List.of(kind)));
+    }
+
     void findsNote(String kind) throws InterruptedException {
         await(
                 "the note " + kind,
