@@ -74,11 +74,15 @@ class QuorumConnectionsTest {
     @MethodSource("exchanges")
     void aRequestArrivesAndItsAnswerComesBack(RaftMessage.Request request, RaftMessage.Answer answer) throws Exception {
         sender.connections.send(new Envelope(2, 77, request), receiver.endpoints());
-        Envelope arrived = receiver.received.take();
-        assertThat(arrived.peer()).isEqualTo(1);
-        assertThat(arrived.message()).isEqualTo(request);
+        // Each answer names a leader that is new to the sender, so a second response must confirm it.
+        for (int response = 0; response < 2; response++) {
+            Envelope arrived = receiver.received.take();
+            assertThat(arrived.peer()).isEqualTo(1);
+            assertThat(arrived.message()).isEqualTo(request);
+            assertThat(sender.received).isEmpty();
+            receiver.connections.send(new Envelope(1, arrived.correlation(), answer), List.of());
+        }
 
-        receiver.connections.send(new Envelope(1, arrived.correlation(), answer), List.of());
         assertThat(sender.received.take()).isEqualTo(new Envelope(2, 77, answer));
         assertThat(sender.failed).isEmpty();
     }
