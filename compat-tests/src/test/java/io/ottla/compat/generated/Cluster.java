@@ -1,8 +1,8 @@
 package io.ottla.compat.generated;
 
-import io.ottla.compat.process.ClusterFormat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.compat.badinput.RawConnection;
+import io.ottla.compat.process.ClusterFormat;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import java.io.IOException;

@@ -32,9 +32,10 @@ class DeletableTopicsTest {
 
         for (var entries : List.of(List.of(byName, byBoth), List.of(byName, byName), List.of(byBoth, byName, byName))) {
             DeleteTopicsRequest request = new DeleteTopicsRequest().topics(entries);
-            var passed = deletable.permit(request, ErrorCode.NONE) instanceof Permit.Partial<DeleteTopicsRequest, ?> part
-                    ? part.request()
-                    : request;
+            var passed =
+                    deletable.permit(request, ErrorCode.NONE) instanceof Permit.Partial<DeleteTopicsRequest, ?> part
+                            ? part.request()
+                            : request;
 
             assertThat(DeleteTopicsHandler.Targets.of(passed).valid()).isEmpty();
         }
