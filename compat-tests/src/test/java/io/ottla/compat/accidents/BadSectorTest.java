@@ -110,7 +110,7 @@ class BadSectorTest {
                         batch.start() > position && batch.end() - batch.start() > 2 * SmallDisk.BAD_SECTOR_BYTES)
                 .findFirst()
                 .orElseThrow();
-        long start = (large.end() - 1) / SmallDisk.BAD_SECTOR_BYTES * SmallDisk.BAD_SECTOR_BYTES;
+        long start = (large.end() - 1L) / SmallDisk.BAD_SECTOR_BYTES * SmallDisk.BAD_SECTOR_BYTES;
         nodes.disk(id).breakSector(segment, start);
         return batches.stream()
                 .filter(batch -> batch.end() > start && batch.start() < start + SmallDisk.BAD_SECTOR_BYTES)

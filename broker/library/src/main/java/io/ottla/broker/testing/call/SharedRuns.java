@@ -22,8 +22,8 @@ public final class SharedRuns {
 
     public void run() {
         CompletableFuture<Void> own = new CompletableFuture<>();
-        CompletableFuture<Void> outcome = next.updateAndGet(shared -> shared == null ? own : shared);
-        if (outcome.equals(own)) {
+        CompletableFuture<Void> shared = next.compareAndExchange(null, own);
+        if (shared == null) {
             latest.exceptionally(failure -> null).join();
             latest = own;
             next.set(null);
@@ -35,7 +35,7 @@ public final class SharedRuns {
                     Runnable::run);
         }
         try {
-            outcome.join();
+            (shared == null ? own : shared).join();
         } catch (CompletionException failed) {
             if (failed.getCause() instanceof Error error) {
                 throw error;

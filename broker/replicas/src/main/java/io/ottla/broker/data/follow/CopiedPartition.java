@@ -76,7 +76,8 @@ final class CopiedPartition {
     }
 
     void enter(FollowState next) {
-        Invariant.check(next.mayFollow(state), "a followed partition passes its states in order", state);
+        Invariant.check(
+                FollowState.isTransition(state, next), "a followed partition passes its states in order", state);
         state = next;
     }
 

@@ -122,17 +122,17 @@ sealed interface FollowState {
      */
     record BackingOff(Fault fault, long pauseMs) implements Paused {}
 
-    /** True if the list of transitions leads from {@code before} to this state. */
-    default boolean mayFollow(FollowState before) {
-        return switch (this) {
+    /** True if the list of transitions leads from {@code before} to {@code next}. */
+    static boolean isTransition(FollowState before, FollowState next) {
+        return switch (next) {
             case Starting state ->
-                before.leadsToNextFetch()
+                leadsToNextFetch(before)
                         || before instanceof AwaitingDisk
                         || before instanceof BackingOff
                         || before instanceof Parked;
             case CheckingGaps state -> before instanceof Starting;
-            case Fetching state -> before.leadsToNextFetch();
-            case Parked state -> before.leadsToNextFetch();
+            case Fetching state -> leadsToNextFetch(before);
+            case Parked state -> leadsToNextFetch(before);
             case Appending state -> before instanceof Fetching || before instanceof AwaitingWrite;
             case Repairing state -> before instanceof Fetching;
             case AwaitingDisk state -> before instanceof Starting || before instanceof Appending;
@@ -147,11 +147,11 @@ sealed interface FollowState {
         };
     }
 
-    private boolean leadsToNextFetch() {
-        return this instanceof Starting
-                || this instanceof Appending
-                || this instanceof Repairing
-                || this instanceof CheckingGaps
-                || this instanceof Throttled;
+    private static boolean leadsToNextFetch(FollowState state) {
+        return state instanceof Starting
+                || state instanceof Appending
+                || state instanceof Repairing
+                || state instanceof CheckingGaps
+                || state instanceof Throttled;
     }
 }

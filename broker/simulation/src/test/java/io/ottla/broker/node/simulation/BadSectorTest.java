@@ -165,7 +165,7 @@ class BadSectorTest {
             Path segment = partition.files(2).segmentsIn(folder).getLast();
             partition
                     .files(2)
-                    .breakSector(segment, partition.files(2).content(segment).limit() * percent / 100L);
+                    .breakSector(segment, partition.files(2).content(segment).limit() * (long) percent / 100);
         });
 
         partition.await("node 2 has all metadata", () -> cluster.metadata().isStoredOn(cluster.host(2)));
