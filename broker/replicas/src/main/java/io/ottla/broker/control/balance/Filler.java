@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,7 @@ import org.slf4j.LoggerFactory;
  *   the list of settled brokers is outdated  ─► store it
  *   its own step is under way                ─► restore the throttle, if a command has removed it
  *   a step is over                           ─► remove its throttle
+ *   calm, and only some lack replicas        ─► the other new brokers are settled
  *   calm, and replicas are left to copy      ─► throttle a step, and begin it
  *   calm, and none are left                  ─► even out the leaders; the new brokers are settled
  * </pre>
@@ -126,6 +128,14 @@ public final class Filler {
         }
         if (copies.isEmpty()) {
             finish(cluster, now.withElections(moves), ids);
+            return;
+        }
+        Set<Integer> filled = new TreeSet<>(ids);
+        copies.forEach(move -> move.added().forEach(filled::remove));
+        if (!filled.isEmpty()) {
+            // For example, new topics have given a broker its share. Only a settled broker gives replicas to the
+            // others.
+            newcomers.settle(filled);
             return;
         }
         List<Move> step = new MoveQueue(copies).next();
