@@ -145,7 +145,10 @@ class SuspectedBrokerTest {
         assertThat(partition(ClusterClients.PLAIN).isr().toList()).containsExactly(third, controller);
         cluster.runUntil("writes go on", 2_000, cluster.clients().progress(SimulatedWriter.class));
         cluster.runUntil("the fence", isKilled ? 3_000 : 6_000, this::isFenced);
-        assertThat(partition("followed").partitionEpoch()).isOne();
+        // The leader's note about the absent replica may follow the fence at once.
+        PartitionRegistration followed = partition("followed");
+        assertThat(followed.partitionEpoch())
+                .isEqualTo(1 + followed.absentLogs().size());
     }
 
     @Test
