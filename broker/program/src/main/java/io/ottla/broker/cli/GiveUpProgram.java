@@ -121,7 +121,8 @@ final class GiveUpProgram extends ClientCommand {
 
     private void describe(TopicPartition partition, HoleReport report) {
         if (report.unreadable().isEmpty()) {
-            say("The leader of " + partition + " knows of no damaged records.");
+            say("The leader of " + partition + " knows of no damaged records. If you expect some, let a consumer read"
+                    + " their offsets, and repeat this command.");
         } else if (report.holes().isEmpty()) {
             say("The leader of " + partition + " cannot read the offsets " + named(report.unreadable())
                     + ", but other replicas can repair them.");
