@@ -133,10 +133,10 @@ record SignRules(int brokerId, Sign sign) {
         return of(
                         Kind.REPLICA_DAMAGED,
                         some(sign.amount(), "damaged replica") + " on " + broker() + ", not repaired yet")
-                .because(named() + "A segment is corrupt or missing, and its repair needs other replicas.")
+                .because(named() + "A segment is corrupt, unreadable or missing, and its repair needs another replica.")
                 .remedy(
-                        "Start the partition's other brokers, and make room for one more segment. If no replica can deliver the"
-                                + " records, this names them, and tells how to give them up:",
+                        "Start any broker of the partition that is down, and make room for one more segment. If no"
+                                + " replica can deliver the records, this names them, and tells how to give them up:",
                         "give-up",
                         CONNECTION,
                         "--topic=" + first.topic(),
@@ -148,7 +148,9 @@ record SignRules(int brokerId, Sign sign) {
                         Kind.REPLICA_DAMAGED,
                         some(sign.amount(), "damaged log") + " on " + broker() + ", without another replica")
                 .because(named() + "The records from offset " + sign.detail() + " cannot be read.")
-                .remedy("Check the disk. Restore the topic from a backup, or let consumers seek past those records.");
+                .remedy(
+                        "Check the disk. Restore the topic from a backup, or let consumers seek past those records."
+                                + " To give up the records, restart the node with a controller listener, as the manual describes.");
     }
 
     private Finding stale() {
