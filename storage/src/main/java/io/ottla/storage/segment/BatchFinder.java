@@ -130,6 +130,9 @@ final class BatchFinder {
             if (scan.advance() && scan.position() == position && reaches(scan, lastOffset)) {
                 return true;
             }
+            if (scan.isReadError()) {
+                return false;
+            }
         }
         LOG.warn(
                 "Entry {} of {} is wrong: no batch up to offset {} is at position {}. Trying an earlier entry",
