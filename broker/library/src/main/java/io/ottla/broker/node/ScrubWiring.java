@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** The search for damaged records, and its metrics.  */
 final class ScrubWiring implements BrokerPart {
-    /** A single node loads none of this before, so that its start and a short life cost nothing. */
+    /** A single node loads the scrub no sooner, so that its start and a short life cost nothing. */
     private static final long LONE_DELAY_MS = 60_000;
 
     private final Node node;
@@ -45,6 +45,12 @@ final class ScrubWiring implements BrokerPart {
 
     @Override
     public void afterJoin() {
+        if (!node.settings().controller().quorum().isOpen()) {
+            lone = new LoneDamage();
+            for (Shard shard : partitions.shards()) {
+                shard.sendEvenIfFull(turn -> lone.watch(partitions.tableOf(shard), turn));
+            }
+        }
         long intervalMs = node.settings().scrubIntervalMs();
         if (intervalMs <= 0) {
             return;
@@ -63,8 +69,6 @@ final class ScrubWiring implements BrokerPart {
 
     private void startAlone(long intervalMs) {
         countDamage();
-        lone = new LoneDamage();
-        partitions.shards().forEach(shard -> shard.sendEvenIfFull(turn -> lone.watch(partitions.tableOf(shard), turn)));
         start(intervalMs);
     }
 

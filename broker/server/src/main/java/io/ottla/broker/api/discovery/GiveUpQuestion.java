@@ -20,8 +20,9 @@ public record GiveUpQuestion(Supplier<Optional<Repairs>> repairs) implements Own
     public static final int RANGES_MAX = 1_000;
 
     static final String NO_REPAIRS =
-            "a node without a controller listener does not repair its logs. 'ottla status' names"
-                    + " the damaged offsets, and consumers can seek past them";
+            "a node without a controller listener does not repair its logs. Start it once with such a listener, as"
+                    + " docs/recovery.md#on-a-single-node-without-a-controller-listener describes, or let consumers seek past"
+                    + " the offsets that 'ottla status' names";
 
     @Override
     public boolean isIn(List<RawTaggedField> ofRequest) {
