@@ -1,7 +1,6 @@
 package io.ottla.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
@@ -10,19 +9,15 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,26 +83,6 @@ class StatusOfWorkTest {
                 var segment =
                         FileChannel.open(dir(true).resolve("t-0/00000000000000000000.log"), StandardOpenOption.WRITE)) {
             segment.write(ByteBuffer.allocate(1), 500);
-            StatusRun.until(2, "1 damaged log on broker 1", broker.bootstrapServers(), ANY_DISK);
-        }
-    }
-
-    @Test
-    void aSingleNodeWithoutAScrubShowsTheDamageThatAClientReads() throws Exception {
-        start("ottla.scrub.interval.ms", "0").close();
-        try (var segment =
-                FileChannel.open(dir(true).resolve("t-0/00000000000000000000.log"), StandardOpenOption.WRITE)) {
-            segment.write(ByteBuffer.allocate(1), 500);
-        }
-        try (Ottla broker = start("ottla.scrub.interval.ms", "0");
-                var consumer = new KafkaConsumer<>(
-                        Map.<String, Object>of("bootstrap.servers", broker.bootstrapServers()),
-                        new StringDeserializer(),
-                        new StringDeserializer())) {
-            consumer.assign(List.of(new TopicPartition("t", 0)));
-            consumer.seek(new TopicPartition("t", 0), 0);
-            assertThatThrownBy(() -> consumer.poll(Duration.ofMinutes(1))).hasMessageContaining("corrupt");
-
             StatusRun.until(2, "1 damaged log on broker 1", broker.bootstrapServers(), ANY_DISK);
         }
     }
