@@ -306,7 +306,7 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
 
     @Override
     public long maxTimestamp() throws IOException {
-        return indexes.maxTimestamp();
+        return indexes.recheckedMaxTimestamp();
     }
 
     /** True if {@link #maxTimestamp} needs no read. */
@@ -319,11 +319,13 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         return indexes.maxTimestampOffset();
     }
 
-    /** The largest timestamp; when the records have none, the time when the file was last written. */
+    /** The largest timestamp. If the records have none, or read errors hide it, the file's last write counts too. */
     @Override
     public long newestMs() throws IOException {
         long largest = maxTimestamp();
-        return largest >= 0 ? largest : log.pool().disk().stat(log.path()).modifiedMs();
+        return largest >= 0 && !indexes.hasHiddenTimestamps()
+                ? largest
+                : Math.max(largest, log.pool().disk().stat(log.path()).modifiedMs());
     }
 
     /** False if the {@code .log} file is empty, or was deleted from outside. */

@@ -36,6 +36,9 @@ final class SegmentIndexes {
     /** True while {@link #maxTimestamp} comes from the appends of all batches, and not from the time index. */
     private boolean hasSeenAllBatches;
 
+    /** True if read errors have hidden both the end of the time index and batches, so {@link #maxTimestamp} may be too low. */
+    private boolean hasHiddenTimestamps;
+
     /** The indexes of the segment whose {@code .log} file is {@code log}. */
     SegmentIndexes(LogFile log, SegmentFacts facts) {
         this.log = log;
@@ -211,6 +214,7 @@ final class SegmentIndexes {
             int last = times.entries() - 1;
             maxTimestamp = last < 0 ? RecordBatch.NO_TIMESTAMP : times.key(last);
             maxTimestampOffset = last < 0 ? baseOffset : baseOffset + times.value(last);
+            hasHiddenTimestamps = false;
             if (times.hasUsedStandIn()) {
                 readLaterTimestamps();
             }
@@ -223,9 +227,25 @@ final class SegmentIndexes {
         BatchScan scan = new BatchScan(ByteBuffer.allocate(SCAN_BYTES));
         int sizeBytes = (int) log.opened().file().size();
         boolean found = new BatchFinder(log, offsets, baseOffset).start(scan, maxTimestampOffset, sizeBytes);
-        for (; found; found = scan.advance()) {
+        boolean hasReadError = scan.isReadError();
+        while (found) {
             noteTimestamp(scan.batch());
+            found = scan.advance();
+            hasReadError |= scan.isReadError();
         }
+        hasHiddenTimestamps = hasReadError;
+    }
+
+    /** Like {@link #maxTimestamp}, but first reads the batches again that read errors have hidden. Too slow for appends. */
+    long recheckedMaxTimestamp() throws IOException {
+        if (knowsMaxTimestamp() && hasHiddenTimestamps) {
+            readLaterTimestamps();
+        }
+        return maxTimestamp();
+    }
+
+    boolean hasHiddenTimestamps() {
+        return hasHiddenTimestamps;
     }
 
     long maxTimestampOffset() throws IOException {

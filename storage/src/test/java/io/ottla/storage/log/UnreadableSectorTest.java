@@ -4,11 +4,13 @@ import static io.ottla.storage.disk.sim.SimulatedDisk.BAD_SECTOR_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.wire.batch.BatchBuilder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A sector that the disk cannot read costs the batches that it touches, and the log learns of them. */
@@ -55,5 +57,32 @@ class UnreadableSectorTest {
         bed.log.truncateTo(4, bed.nowMs);
 
         assertThat(bed.log.health().damage()).containsExactly(new OffsetRange(1, 3));
+    }
+
+    /** An unreadable time index reads as zeros, which would date the segment to 1970. */
+    @Test
+    void retentionKeepsASegmentWhileNoneOfItsFilesIsReadable() {
+        bed.simulatedDisk().setTime(bed.nowMs);
+        bed.with("retention.ms", 60_000).append("young");
+        bed.log.roll(bed.nowMs);
+        bed.restart().log.updateHighWatermark(1);
+        refuseReads();
+
+        bed.log.retention().apply(bed.nowMs);
+        allowReads();
+
+        assertThat(bed.readAll(0)).containsValue("young");
+        assertThat(bed.offsetForTimestamp(bed.nowMs)).isPresent();
+    }
+
+    private void refuseReads() {
+        bed.simulatedDisk()
+                .inject((operation, path) -> operation == SimulatedDisk.Operation.READ
+                        ? Optional.of(new IOException("Input/output error"))
+                        : Optional.empty());
+    }
+
+    private void allowReads() {
+        bed.simulatedDisk().inject((operation, path) -> Optional.empty());
     }
 }
