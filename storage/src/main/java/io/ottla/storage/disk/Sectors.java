@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
+import java.nio.file.Path;
 
 /**
  * Reads files that may have bad sectors. An unreadable sector is a corrupt sector: it costs its own bytes, and the reader
@@ -24,6 +25,9 @@ public final class Sectors {
 
     /** After this many bad sectors in a row, a search takes growing steps. A dead disk fails all, each perhaps slowly. */
     private static final int SINGLE_STEPS = 16;
+
+    /** This many unreadable sectors at the end of a file count as a failure of the disk. */
+    private static final int FAILED_END_SECTORS = 4;
 
     private Sectors() {}
 
@@ -82,6 +86,20 @@ public final class Sectors {
             }
         }
         return Math.min(end, good * sectorBytes);
+    }
+
+    /**
+     * Throws if the disk delivers none of the file's last few sectors. It then probably refuses all reads, which may pass,
+     * so the caller must not take the bytes for lost.
+     */
+    public static void requireReadableEnd(DiskFile file, Path path) throws IOException {
+        long last = Math.ceilDiv(file.size(), file.sectorBytes()) - 1;
+        for (long sector = last; sector > last - FAILED_END_SECTORS; sector--) {
+            if (last < FAILED_END_SECTORS - 1 || tryToRead(file, sector * file.sectorBytes(), ByteBuffer.allocate(1))) {
+                return;
+            }
+        }
+        throw new IOException("the disk cannot read any of the last " + FAILED_END_SECTORS + " sectors of " + path);
     }
 
     private static boolean isReadableOrEnd(DiskFile file, long position, long end) throws IOException {

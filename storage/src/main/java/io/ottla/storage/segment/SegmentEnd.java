@@ -1,5 +1,6 @@
 package io.ottla.storage.segment;
 
+import io.ottla.storage.disk.Sectors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,6 +42,12 @@ public record SegmentEnd(
         boolean followed = position < fileBytes
                 && new NextGoodBatch(file, fileBytes, nextOffset, nextOffset + Integer.MAX_VALUE).after(position) >= 0;
         return new SegmentEnd(nextOffset, position, fileBytes - position, followed, scan.damage(), abortedAfter);
+    }
+
+    /** See {@link Sectors#requireReadableEnd}. */
+    public static void requireReadable(LogSegment segment) throws IOException {
+        Sectors.requireReadableEnd(
+                segment.file().opened().file(), segment.file().path());
     }
 
     /** The offset after the last batch of a {@code .cleaned} segment. Reads only its end. */

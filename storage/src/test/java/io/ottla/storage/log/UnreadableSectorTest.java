@@ -75,6 +75,19 @@ class UnreadableSectorTest {
         assertThat(bed.offsetForTimestamp(bed.nowMs)).isPresent();
     }
 
+    @Test
+    void aStartCutsNothingOffWhileTheDiskRefusesAllReads() {
+        String value = "x".repeat(10 * BAD_SECTOR_BYTES);
+        bed.append(value);
+        bed.log.closing().close();
+        refuseReads();
+
+        assertThatThrownBy(() -> bed.recover(0, 1, true)).isInstanceOf(StorageFailure.class);
+        allowReads();
+
+        assertThat(bed.open(0, 1, false).readAll(0)).containsValue(value);
+    }
+
     private void refuseReads() {
         bed.simulatedDisk()
                 .inject((operation, path) -> operation == SimulatedDisk.Operation.READ

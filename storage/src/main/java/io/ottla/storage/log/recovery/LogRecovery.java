@@ -47,6 +47,7 @@ import org.slf4j.Logger;
  *   <li>After the recovery point, the log ends at the first damaged batch. A replica whose process was only killed
  *       keeps the later batches, since the other replicas may be damaged there. So does one that knew of the damage.
  *       Every log but the metadata log keeps the batches after a bad sector.
+ *   <li>The recovery fails if the disk refuses a long stretch at a segment's end, since the error may pass.
  * </ul>
  *
  * <p>An instance recovers one folder. Any thread may run it, and then hands the result to the log's owner.
@@ -219,6 +220,7 @@ public final class LogRecovery {
 
     private void recover(int index, int firstUnflushed) throws IOException {
         LogSegment segment = segments.get(index);
+        SegmentEnd.requireReadable(segment);
         producers.startAt(index, segments, previousEnd);
         repaired = true;
         boolean flushed = index < firstUnflushed;
