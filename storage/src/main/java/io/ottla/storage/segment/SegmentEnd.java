@@ -2,6 +2,7 @@ package io.ottla.storage.segment;
 
 import io.ottla.storage.disk.Sectors;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
@@ -58,6 +59,14 @@ public record SegmentEnd(
         } finally {
             segment.close();
         }
+    }
+
+    /** True if the segment's last byte is unreadable. An append fails then, since the kernel must read the sector first. */
+    public static boolean isInBadSector(LogSegment segment) throws IOException {
+        int last = segment.sizeBytes() - 1;
+        return last >= 0
+                && segment.read(last, ByteBuffer.allocate(1)) == 0
+                && segment.file().hasBadSectorAt(last);
     }
 
     /** The offset after the last good batch of a {@code .log} file that belongs to no open log. */

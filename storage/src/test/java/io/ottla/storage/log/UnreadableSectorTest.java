@@ -88,6 +88,20 @@ class UnreadableSectorTest {
         assertThat(bed.open(0, 1, false).readAll(0)).containsValue(value);
     }
 
+    /** The kernel must read a sector to change a part of it, so a write there would fail the log directory. */
+    @Test
+    void theFirstAppendLeavesASegmentThatEndsInABadSector() throws IOException {
+        bed.append("x".repeat(2 * BAD_SECTOR_BYTES));
+        long sizeBytes = bed.log.sizeBytes();
+        bed.simulatedDisk().breakSector(segment, sizeBytes - 1);
+        bed.restart();
+
+        bed.append("second");
+
+        assertThat(bed.disk.stat(segment).sizeBytes()).isEqualTo(sizeBytes);
+        assertThat(bed.readAll(1)).containsValue("second");
+    }
+
     private void refuseReads() {
         bed.simulatedDisk()
                 .inject((operation, path) -> operation == SimulatedDisk.Operation.READ

@@ -12,6 +12,7 @@ import io.ottla.storage.producer.AppendVerdict;
 import io.ottla.storage.producer.CompletedTransaction;
 import io.ottla.storage.producer.ProducerAppend;
 import io.ottla.storage.segment.LogSegment;
+import io.ottla.storage.segment.SegmentEnd;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.batch.TimestampType;
@@ -41,6 +42,9 @@ public final class LogAppender implements LogGuard.Staging {
     private long stagedFirstTimestamp;
     private long lastStagedMs;
 
+    /** False until the end of the segment that the start has found is known to take appends. */
+    private boolean isEndReadable;
+
     /** Null while the log is sound. */
     private ProducerDoubts doubts;
 
@@ -48,6 +52,7 @@ public final class LogAppender implements LogGuard.Staging {
         this.log = log;
         this.writer = new LogWriter(log, flusher);
         this.stagedEndOffset = log.logEndOffset();
+        this.isEndReadable = log.segments.active().sizeBytes() == 0;
     }
 
     public long stagedEndOffset() {
@@ -235,7 +240,8 @@ public final class LogAppender implements LogGuard.Staging {
     /** @param bytes the size of the active segment with the next batch */
     private boolean isRollDue(long bytes, long lastOffset, long maxTimestamp, long nowMs) throws IOException {
         LogSegment active = writer.lastSegment();
-        if (bytes > log.config().segments().bytes()) {
+        isEndReadable = isEndReadable || !SegmentEnd.isInBadSector(active);
+        if (!isEndReadable || bytes > log.config().segments().bytes()) {
             return true;
         }
         // The segment's age is measured by the timestamps of its batches, or by the clock if they have none.
