@@ -5,6 +5,7 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.FutureFolder;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.ReplicaSwap;
+import io.ottla.storage.disk.Sectors;
 import io.ottla.storage.job.DiskJob;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.StorageFailure;
@@ -64,6 +65,8 @@ final class ReplicaMove {
     private boolean mustRestart;
     private long copiedTo;
     private long checkedFrom = -1;
+
+    private boolean hadReadError;
     private long copiedBytes;
     private long storedBytes;
     /** The copy is durable up to this offset, which is below {@code copiedTo} until a flush. */
@@ -308,6 +311,21 @@ final class ReplicaMove {
         boolean isNew = fromOffset != checkedFrom;
         checkedFrom = fromOffset;
         return isNew;
+    }
+
+    /** True if this failure is the log's first read error. The pieces are checked from now on, which finds a bad sector. */
+    boolean noteFirstReadError(Throwable failure) {
+        boolean isFirst = !hadReadError
+                && failure instanceof StorageFailure refused
+                && refused.logDir().equals(swap.current().toAbsolutePath().getParent())
+                && refused.getCause() instanceof IOException cause
+                && Sectors.isReadError(cause);
+        hadReadError |= isFirst;
+        return isFirst;
+    }
+
+    boolean hadReadError() {
+        return hadReadError;
     }
 
     /** Copies a slice on the calling thread, and releases it. */

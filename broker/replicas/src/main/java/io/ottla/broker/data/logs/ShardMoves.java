@@ -18,6 +18,7 @@ import io.ottla.storage.log.read.ReadResult;
 import io.ottla.storage.log.recovery.DroppedPages;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.storage.log.recovery.RecoveryRequest;
+import io.ottla.storage.log.state.LogHealth;
 import io.ottla.storage.log.state.RecoveredLog;
 import io.ottla.storage.log.tier.LogTier;
 import io.ottla.storage.producer.ProducerSettings;
@@ -151,7 +152,10 @@ final class ShardMoves {
 
     /** Returns false when the move has failed. */
     private boolean step(ReplicaMove move, Partition partition, ShardTurn turn) {
-        if (partition.leadership().replicated() && partition.log().health().mayLackRecords()) {
+        LogHealth health = partition.log().health();
+        if (partition.leadership().replicated()
+                ? health.mayLackRecords()
+                : !health.readErrors().isEmpty()) {
             // The repair goes first. A copy that fails to read the log would take it offline, or its whole folder.
             // One that passes a gap in doubt would lack the records that the repair brings back.
             move.job().waitFor("the repair of its log");
@@ -208,7 +212,8 @@ final class ShardMoves {
         // A piece takes at most about a second of the throttle.
         int pieceBytes = (int) Math.clamp(move.job().bytesPerSecond(), 1, ReplicaMove.PIECE_BYTES);
         long end = partition.log().logEndOffset();
-        if (partition.leadership().replicated() && fromOffset < end && move.beginsCheckAt(fromOffset)) {
+        boolean isChecked = partition.leadership().replicated() || move.hadReadError();
+        if (isChecked && fromOffset < end && move.beginsCheckAt(fromOffset)) {
             table.coldReads().scrub(partition, fromOffset, pieceBytes, (read, next) -> step(move, next));
             return;
         }
@@ -218,6 +223,13 @@ final class ShardMoves {
         try {
             past = fromOffset == tier.localStartOffset() ? tier.past() : Optional.empty();
             slice = read(partition, fromOffset, pieceBytes, end);
+        } catch (CorruptLogException damaged) {
+            if (!damaged.damage().isReadError()) {
+                throw damaged;
+            }
+            table.failures().damaged(partition, damaged.damage(), turn);
+            tryLater(move, turn);
+            return;
         } catch (Shortage passing) {
             tryLater(move, turn);
             return;
@@ -241,6 +253,11 @@ final class ShardMoves {
             return;
         }
         if (failure.isPresent() && isOvertaken(move, failure.get())) {
+            step(move, turn);
+            return;
+        }
+        if (failure.isPresent() && move.noteFirstReadError(failure.get())) {
+            move.noteCopied(turn.steadyMs());
             step(move, turn);
             return;
         }

@@ -188,6 +188,22 @@ class BadSectorTest {
                 () -> partition.log(1).health().damage().equals(List.of(new OffsetRange(2, 3))));
     }
 
+    /** The move would otherwise fail at the sector, and take the whole log directory offline. */
+    @ParameterizedTest
+    @CsvSource({"13, 1", "24, 1", "24, 3"})
+    void aMoveWaitsAtASectorUntilItsBatchIsRepairedOrGivenUp(long offset, int replicas) {
+        fillOn(ALL.subList(0, replicas));
+        breakSector(1, offset, 240);
+
+        Path target = partition.move(1);
+        cluster.run(5_000);
+
+        assertThat(partition.node(1).partition(partition.id())).isNotNull();
+        giveUp(new OffsetRange(offset, offset + 1));
+        partition.await("the log has moved", () -> partition.log(1).folder().startsWith(target));
+        assertThat(partition.offsets(1)).hasSize(replicas == 1 ? BATCHES - 1 : BATCHES);
+    }
+
     private void fillOn(List<Integer> replicas) {
         cluster.log().expectFindings();
         partition.create(replicas);
