@@ -55,8 +55,11 @@ final class ReadRetries {
             boolean isReadable = log.coldReads().isCurrent(read) && readableOffset > startOffset;
             if (isReadable) {
                 log.health().noteReadable(new OffsetRange(error.fromOffset(), readableOffset));
-                if (!log.health().isDamaged() && lines.admits(turn)) {
-                    LOG.info("{} needs no repair: its disk delivers the records again", partition);
+                if (!log.health().isDamaged()) {
+                    log.compactor().noteRepaired();
+                    if (lines.admits(turn)) {
+                        LOG.info("{} needs no repair: its disk delivers the records again", partition);
+                    }
                 }
             }
             long nextOffset = isReadable ? readableOffset : error.toOffset();

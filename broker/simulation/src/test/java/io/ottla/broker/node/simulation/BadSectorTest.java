@@ -204,6 +204,23 @@ class BadSectorTest {
         assertThat(partition.offsets(1)).hasSize(replicas == 1 ? BATCHES - 1 : BATCHES);
     }
 
+    @Test
+    void compactionGoesOnWhenTheSectorIsReadableAgain() throws IOException {
+        fillOn(List.of(1));
+        partition.configure("cleanup.policy", "delete");
+        breakSector(1, 13, 240);
+        partition.configure("min.cleanable.dirty.ratio", "0.01");
+        partition.configure("cleanup.policy", "compact");
+        partition.await(
+                "compaction has failed", () -> partition.log(1).compactor().isUncleanable());
+
+        cluster.host(1).disk().healSectors(partition.segments(1).get(1));
+
+        partition.await(
+                "the log is compacted",
+                () -> partition.log(1).compactor().cleanedOffset().orElse(0) == 2 * BATCHES_PER_SEGMENT);
+    }
+
     private void fillOn(List<Integer> replicas) {
         cluster.log().expectFindings();
         partition.create(replicas);
