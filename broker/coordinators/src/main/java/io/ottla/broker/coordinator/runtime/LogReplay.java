@@ -4,10 +4,13 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.WaitingReader;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.disk.Sectors;
 import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.read.AtLeast;
 import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.log.read.ReadResult;
+import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Bytes;
 import io.ottla.wire.io.MalformedMessage;
@@ -21,7 +24,8 @@ import java.util.Optional;
  * thread reads and decodes the piece, and sends it back to the shard in a message. Owned by the shard.
  *
  * <p>If the partition has other replicas, the replay waits at damage like any other reader. The coordinator would
- * otherwise serve an outdated state, although another replica has the records.
+ * otherwise serve an outdated state, although another replica has the records. The replay always waits at a read
+ * error, which may pass.
  */
 final class LogReplay<E extends CoordinatorEvent> {
     private static final int PIECE_BYTES = 512 * 1024;
@@ -32,6 +36,9 @@ final class LogReplay<E extends CoordinatorEvent> {
     private final Partition partition;
     private final Target<E> target;
     private long nextOffset;
+
+    /** True once the disk has refused a piece. Each later piece is checked first, as on a partition with other replicas. */
+    private boolean hadReadError;
 
     /** The coordinator whose log is read. Called on the shard. */
     interface Target<E extends CoordinatorEvent> {
@@ -59,7 +66,7 @@ final class LogReplay<E extends CoordinatorEvent> {
         if (!target.wanted()) {
             return;
         }
-        if (partition.leadership().replicated()) {
+        if (partition.leadership().replicated() || hadReadError) {
             table.read(partition.name(), nextOffset, PIECE_BYTES, turn, new CheckedReader(turn));
         } else {
             readNext(PIECE_BYTES, turn);
@@ -71,20 +78,9 @@ final class LogReplay<E extends CoordinatorEvent> {
     }
 
     private void readNext(int maxBytes, ShardTurn turn) {
-        Optional<ReadResult> found = table.failures()
-                .guarded(
-                        partition,
-                        turn,
-                        () -> Optional.of(partition
-                                .log()
-                                .read(
-                                        nextOffset,
-                                        maxBytes,
-                                        AtLeast.ONE_BATCH,
-                                        partition.log().logEndOffset())),
-                        Optional::empty);
+        Optional<ReadResult> found = table.failures().guarded(partition, turn, () -> find(maxBytes), Optional::empty);
         if (found.isEmpty() && table.online(partition.name()) == partition) {
-            // The read failed, but the partition is still online: too many files are open. Try again later.
+            // The read failed, but the partition is still online: a read error, or too many open files.
             tryLater(turn);
         }
         // An offline partition gives no result. Its coordinator has already ended.
@@ -94,6 +90,26 @@ final class LogReplay<E extends CoordinatorEvent> {
                 case ReadResult.OffsetOutOfRange outOfRange -> startAgain(outOfRange, turn);
             }
         });
+    }
+
+    /** Returns empty after a read error. */
+    private Optional<ReadResult> find(int maxBytes) {
+        PartitionLog log = partition.log();
+        try {
+            return Optional.of(log.read(nextOffset, maxBytes, AtLeast.ONE_BATCH, log.logEndOffset()));
+        } catch (CorruptLogException damaged) {
+            if (!damaged.damage().isReadError()) {
+                throw damaged;
+            }
+            noteReadError();
+            return Optional.empty();
+        }
+    }
+
+    /** Lets the check of the next piece find the extent of the error, and report it. */
+    private void noteReadError() {
+        hadReadError = true;
+        partition.log().coldReads().distrust();
     }
 
     /**
@@ -130,6 +146,9 @@ final class LogReplay<E extends CoordinatorEvent> {
             });
         } else if (failure.isPresent()) {
             target.unreadable(failure.get());
+        } else if (reading.isReadError) {
+            noteReadError();
+            tryLater(turn);
         } else if (reading.piece == null) {
             target.unreadable(reading.broken);
         } else if (reading.piece.damaged().isEmpty()) {
@@ -176,7 +195,12 @@ final class LogReplay<E extends CoordinatorEvent> {
 
         @Override
         public void failed(ErrorCode error) {
-            tryLater(turn);
+            if (error == ErrorCode.CORRUPT_MESSAGE && !partition.leadership().replicated()) {
+                // No repair will come. The batch is read alone, since a bad sector may follow it.
+                table.shard().sendEvenIfFull(later -> readNext(1, later));
+            } else {
+                tryLater(turn);
+            }
         }
     }
 
@@ -187,6 +211,7 @@ final class LogReplay<E extends CoordinatorEvent> {
         private final LogReplay<E> replay;
         private LogPiece<E> piece;
         private Throwable broken;
+        private boolean isReadError;
 
         private Reading(LogSlice slice, long fromOffset, LogReplay<E> replay) {
             this.slice = slice;
@@ -207,8 +232,11 @@ final class LogReplay<E extends CoordinatorEvent> {
             } catch (EOFException truncated) {
                 broken = truncated;
             } catch (IOException refused) {
-                throw new StorageFailure(
-                        replay.partition.log().folder().getParent(), "reading " + replay.partition, refused);
+                isReadError = Sectors.isReadError(refused);
+                if (!isReadError) {
+                    throw new StorageFailure(
+                            replay.partition.log().folder().getParent(), "reading " + replay.partition, refused);
+                }
             } catch (RuntimeException malformed) {
                 broken = malformed;
             } finally {

@@ -16,9 +16,11 @@ import io.ottla.wire.batch.TransactionMarker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests how a coordinator loads its state from the log. The coordinator is a {@link Diary}, which stores a word under
@@ -160,6 +162,49 @@ class LoadingTest {
         DiaryBroker again = diaries.restart();
 
         assertThat(again.ask(new Command.Read("monday"))).isEqualTo("NOT_COORDINATOR");
+    }
+
+    /** The sector lies in the header of the first batch, or within the second batch. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1_500})
+    void aCoordinatorWaitsAtABadSectorWhichMayPass(int position) throws IOException {
+        DiaryBroker diaries = DiaryBroker.start();
+        for (String day : List.of("monday", "friday", "sunday")) {
+            diaries.ask(new Command.Write(day, "w".repeat(1_000)));
+        }
+        Path segment =
+                diaries.broker.partition(Diary.Kind.TOPIC, 0).log().activeFile().path();
+        diaries.broker.stop();
+        diaries.broker.disk.breakSector(segment, position);
+
+        DiaryBroker again = diaries.restart();
+        again.broker.advance(5_000);
+        assertThat(again.ask(new Command.Read("sunday"))).isEqualTo("COORDINATOR_LOAD_IN_PROGRESS");
+
+        again.broker.disk.healSectors(segment);
+        again.broker.advance(5_000);
+        assertThat(again.diary().words).hasSize(3);
+    }
+
+    @Test
+    void damagedRecordsAreAlsoSkippedAfterAReadError() throws IOException {
+        DiaryBroker diaries = DiaryBroker.start();
+        diaries.ask(new Command.Write("monday", "rain"));
+        diaries.ask(new Command.Write("monday", "hail"));
+        diaries.ask(new Command.Write("sunday", "snow"));
+        diaries.ask(new Command.Write("friday", "wind"));
+        Path segment =
+                diaries.broker.partition(Diary.Kind.TOPIC, 0).log().activeFile().path();
+        damageSecondBatch(diaries);
+        diaries.broker.disk.breakSector(segment, 0);
+        DiaryBroker again = diaries.restart();
+        again.broker.advance(5_000);
+
+        again.broker.disk.healSectors(segment);
+        again.broker.advance(5_000);
+
+        assertThat(again.ask(new Command.Read("monday"))).isEqualTo("rain");
+        assertThat(again.ask(new Command.Read("sunday"))).isEqualTo("snow");
     }
 
     /** Flips a bit near the end of the second batch. All batches must have the same size. */
