@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -32,16 +33,22 @@ public final class ReplicatedPartitions {
     /** Gives the followers of a new leader time to fetch, and lets the notes about a broker share one request. */
     private static final long ABSENCE_LOOK_MS = 500;
 
+    /** Each note costs a flush, and a change that all brokers apply. Writes would queue behind those of all partitions. */
+    private static final int NOTES_PER_STEP = 250;
+
+    private static final long NOTE_STEP_MS = 200;
+
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedPartitions.class);
 
     private final PartitionTable table;
     private final Set<Partition> led = new LinkedHashSet<>();
     /** The partitions that may need a note about an absent follower. A timer is set while there are any. */
-    private final Set<Partition> incomplete = new LinkedHashSet<>();
+    private final SequencedSet<Partition> incomplete = new LinkedHashSet<>();
 
     /** Null until the broker can reach the controller. */
     private InSyncChanges changes;
 
+    private boolean looksForAbsent;
     private boolean looksForLag;
     private long nextRefusalLineMs = Long.MIN_VALUE;
     /** True once the broker stops: followers get no more records from it. */
@@ -78,29 +85,46 @@ public final class ReplicatedPartitions {
     }
 
     private void lookForAbsentLater(Partition partition, ShardTurn turn) {
-        if (incomplete.isEmpty()) {
-            turn.timers().at(turn.nowMs() + ABSENCE_LOOK_MS, nowMs -> lookForAbsent(turn));
-        }
         incomplete.add(partition);
+        lookForAbsentIn(ABSENCE_LOOK_MS, turn);
     }
 
-    /** Flushes each log up to its new notes, since a note helps only if a power failure leaves its end. */
+    private void lookForAbsentIn(long pauseMs, ShardTurn turn) {
+        if (!looksForAbsent && !incomplete.isEmpty()) {
+            looksForAbsent = true;
+            turn.timers().at(turn.nowMs() + pauseMs, nowMs -> lookForAbsent(turn));
+        }
+    }
+
     private void lookForAbsent(ShardTurn turn) {
-        List<Partition> all = incomplete.stream().filter(led::contains).toList();
-        incomplete.clear();
-        for (Partition partition : all) {
-            PartitionLog log = partition.log();
-            Replication replication = partition.replication();
-            replication
-                    .noteAbsent(log.logEndOffset(), log.epochs().entries(), turn.steadyMs())
-                    .ifPresent(change -> ask(partition, change, turn));
-            if (!log.flushes().demand(replication.notedOffset())) {
-                table.touch(partition, turn);
-            }
-            if (!replication.isEachAccountedFor()) {
-                lookForAbsentLater(partition, turn);
+        int notes = 0;
+        for (int left = incomplete.size(); left > 0 && notes < NOTES_PER_STEP; left--) {
+            Partition partition = incomplete.removeFirst();
+            if (led.contains(partition) && noteAbsent(partition, turn)) {
+                notes++;
             }
         }
+        looksForAbsent = false;
+        lookForAbsentIn(notes < NOTES_PER_STEP ? ABSENCE_LOOK_MS : NOTE_STEP_MS, turn);
+    }
+
+    /**
+     * Flushes the log up to its new notes, since a note helps only if a power failure leaves its end. Returns true if it
+     * has asked for a change of the notes.
+     */
+    private boolean noteAbsent(Partition partition, ShardTurn turn) {
+        PartitionLog log = partition.log();
+        Replication replication = partition.replication();
+        Optional<InSyncChange> change =
+                replication.noteAbsent(log.logEndOffset(), log.epochs().entries(), turn.steadyMs());
+        change.ifPresent(wanted -> ask(partition, wanted, turn));
+        if (!log.flushes().demand(replication.notedOffset())) {
+            table.touch(partition, turn);
+        }
+        if (!replication.isEachAccountedFor()) {
+            incomplete.add(partition);
+        }
+        return change.isPresent();
     }
 
     void forget(Partition partition) {
