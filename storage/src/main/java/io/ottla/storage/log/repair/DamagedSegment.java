@@ -7,8 +7,10 @@ import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.BatchPlace;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.Damage;
+import io.ottla.storage.segment.LegacyMessage;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentCheck;
+import io.ottla.wire.batch.BatchCursor;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -84,9 +86,18 @@ final class DamagedSegment {
      */
     ByteBuffer intactStartOf(OffsetRange hole) throws ShortageException {
         OffsetRange rest = new OffsetRange(hole.toOffset(), Damage.SEGMENT_END);
-        return hole.toOffset() < plan.range().toOffset()
-                ? tryToCheck(hole.fromOffset(), Optional.of(rest)).batches()
-                : ByteBuffer.allocate(0);
+        if (hole.toOffset() >= plan.range().toOffset()) {
+            return ByteBuffer.allocate(0);
+        }
+        ByteBuffer batches = tryToCheck(hole.fromOffset(), Optional.of(rest)).batches();
+        int epochAfter = epochs.epochForOffset(hole.toOffset()).orElse(Integer.MAX_VALUE);
+        // The CRC leaves out the leader epoch, and the log may know no epoch for the hole itself.
+        for (BatchCursor cursor = new BatchCursor(batches); cursor.advance(); ) {
+            if (LegacyMessage.headerOf(cursor.batch()).partitionLeaderEpoch() > epochAfter) {
+                return ByteBuffer.allocate(0);
+            }
+        }
+        return batches;
     }
 
     private Piece tryToCheck(long offset, Optional<OffsetRange> known) throws ShortageException {

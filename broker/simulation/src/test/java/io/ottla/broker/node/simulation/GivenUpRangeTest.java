@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Guarantee("given-up-range")
 class GivenUpRangeTest {
     private static final long PRODUCER_ID = 1L << 41;
+    private static final int EPOCH_LOW_BYTE = 15;
     private static final OffsetRange TRANSACTIONS = new OffsetRange(0, 4);
 
     @Test
@@ -47,6 +48,28 @@ class GivenUpRangeTest {
 
             assertThat(cluster.metadata().of(intact.id).leader()).isNotEqualTo(3);
             new Healing(cluster).run();
+        }
+    }
+
+    /** The CRC leaves out the leader epoch. If the batch stayed, no follower would take it. */
+    @Test
+    void aBatchWithAFlippedLeaderEpochIsNotKeptAsIntact() {
+        try (ScriptedPartition partition = new ScriptedPartition(1)) {
+            partition.cluster.log().expectFindings();
+            partition.create(List.of(1));
+            partition.fill(3);
+            Path segment = partition.segments(1).getFirst();
+            partition.restart(1, () -> {
+                partition.files(1).flipBit(segment, Byte.SIZE * EPOCH_LOW_BYTE + 3);
+                partition.files(1).delete(segment.resolveSibling("leader-epoch-checkpoint"));
+            });
+            partition.awaitDamage(1);
+
+            partition.await(
+                    "the log is intact",
+                    () -> partition.giveUp(new OffsetRange(0, 1)).unreadable().isEmpty());
+
+            assertThat(partition.offsets(1)).containsExactly(1L, 2L);
         }
     }
 
