@@ -48,6 +48,8 @@ public final class Partition {
     /** The time at which this broker last lost the leadership, or won it in an election. */
     private long leadChangedMs = NEVER;
 
+    private boolean hasMissedElection;
+
     /** The last {@link #lackedOffset} that a leader has told. */
     private long toldLackedOffset;
 
@@ -187,7 +189,12 @@ public final class Partition {
 
     /** True if this broker leads, and another one may have led at that time. */
     public boolean wasElectedAfter(long steadyMs) {
-        return leadChangedMs > steadyMs && leadership.leads() && leadership.replicated();
+        return (leadChangedMs > steadyMs || hasMissedElection) && leadership.leads() && leadership.replicated();
+    }
+
+    /** Notes that a follower knows a later leader epoch. Another broker may have led since, and this one again. */
+    public void noteMissedElection() {
+        hasMissedElection = true;
     }
 
     /**
@@ -211,6 +218,7 @@ public final class Partition {
         if (isElected || (newEpoch && leadership != null && leadership.leads())) {
             leadChangedMs = steadyMs;
         }
+        hasMissedElection &= !newEpoch;
         leadership = decided;
         // A replica may first be leaderless in an epoch that it then leads.
         if (decided.leads() && decided.epoch() > ledEpoch) {

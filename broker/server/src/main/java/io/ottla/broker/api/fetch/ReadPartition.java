@@ -208,6 +208,9 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
         ErrorCode error = terms.selector() == null
                 ? partition.checkLeader(asked.currentLeaderEpoch())
                 : partition.checkEpoch(asked.currentLeaderEpoch());
+        if (error == ErrorCode.UNKNOWN_LEADER_EPOCH && terms.fromFollower()) {
+            partition.noteMissedElection();
+        }
         return error == ErrorCode.NONE && terms.fromFollower()
                 ? partition.checkFollower(terms.follower(), asked.currentLeaderEpoch())
                 : error;

@@ -171,6 +171,16 @@ class RetryOrderTest {
         assertThat(send(Requests.PRODUCE, request(PRODUCER + 2, 0, 8))).isEqualTo(NONE);
     }
 
+    /** Another broker has led meanwhile, and has got the first batch. */
+    @Test
+    void aLeaderThatHasMissedTwoElectionsLearnsOfThemFromAFollower() {
+        ReplicatedTopic topic = new ReplicatedTopic(broker, 1, 1, 2);
+
+        topic.fetch(ReplicatedTopic.TWO, 0, 2);
+
+        assertThat(List.of(send(1), send(0), send(1))).containsExactly(NOT_LEADER_OR_FOLLOWER, NONE, NONE);
+    }
+
     @Test
     void anElectionCostsNoRetryInTheVersionsOfKafkajs() {
         takeOverFromAnotherLeader();
