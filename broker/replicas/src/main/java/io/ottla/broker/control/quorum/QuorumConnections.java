@@ -9,6 +9,7 @@ import io.ottla.controller.QuorumMember;
 import io.ottla.controller.QuorumNetwork;
 import io.ottla.controller.VoterChange;
 import io.ottla.controller.decide.ApiError;
+import io.ottla.controller.image.OffsetAndEpoch;
 import io.ottla.controller.quorum.Confirmation;
 import io.ottla.controller.quorum.KnownQuorum;
 import io.ottla.controller.quorum.Reply;
@@ -50,6 +51,9 @@ public final class QuorumConnections implements QuorumNetwork {
     private final Set<ReplicaKey> unreachable = ConcurrentHashMap.newKeySet();
 
     private volatile QuorumMember member;
+
+    /** The end of this node's log, as its latest fetch or request for a vote has told it. */
+    private volatile OffsetAndEpoch toldLogEnd;
 
     /**
      * Creates the connections of one node, and opens none yet.
@@ -189,11 +193,28 @@ public final class QuorumConnections implements QuorumNetwork {
             return;
         }
         PeerAddress node = address.get();
+        logEndIn(request).ifPresent(end -> toldLogEnd = end);
         if (request instanceof RaftMessage.Fetch && message.peer() != Envelope.ANY_NODE) {
             leaderWatch.ifPresent(watch -> watch.follow(node, member));
         }
         PeerCall<Reply> call = QuorumCalls.of(quorum(), message.peer(), request, inbound.foundLeader(), requestMs);
         call(message, node, call, Optional.empty());
+    }
+
+    private static Optional<OffsetAndEpoch> logEndIn(RaftMessage message) {
+        if (message instanceof RaftMessage.Vote vote) {
+            return Optional.of(vote.logEnd());
+        }
+        return message instanceof RaftMessage.Fetch fetch ? Optional.of(fetch.logEnd()) : Optional.empty();
+    }
+
+    /** An outdated end of the log is never told again. A voter with an empty disk would vote for a log that lacks records. */
+    private void askAgain(Envelope message, PeerAddress node, PeerCall<Reply> call, RaftMessage.Answer doubted) {
+        if (logEndIn(message.message()).stream().allMatch(end -> end.equals(toldLogEnd))) {
+            call(message, node, call, Optional.of(doubted));
+        } else {
+            member.failed(message.peer(), message.correlation());
+        }
     }
 
     /** @param doubted an earlier response to this call, which awaits its {@link Confirmation} */
@@ -205,7 +226,7 @@ public final class QuorumConnections implements QuorumNetwork {
                 if (doubted.isPresent() && Confirmation.confirms(reply.answer(), doubted.get())) {
                     answered(message, node, doubted.get());
                 } else if (Confirmation.isNeeded(quorum().leader(), request, reply.answer())) {
-                    call(message, node, call, Optional.of(reply.answer()));
+                    askAgain(message, node, call, reply.answer());
                 } else {
                     answered(message, node, reply.answer());
                 }

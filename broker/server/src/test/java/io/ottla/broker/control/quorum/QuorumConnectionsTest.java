@@ -87,6 +87,24 @@ class QuorumConnectionsTest {
         assertThat(sender.failed).isEmpty();
     }
 
+    /** A voter with an empty disk would take the outdated end for the latest, and vote for a log that lacks records. */
+    @Test
+    void aFetchIsNotRepeatedOnceALaterOneHasToldALongerLog() throws Exception {
+        RaftMessage.Fetch old = new RaftMessage.Fetch(5, SENDER, LOG_END, 40, FetchLimits.DEFAULTS);
+        sender.connections.send(new Envelope(2, 70, old), receiver.endpoints());
+        Envelope arrived = receiver.received.take();
+        try (QuorumNode other = new QuorumNode(3, 5)) {
+            var later = new RaftMessage.Fetch(5, SENDER, new OffsetAndEpoch(60, 5), 40, FetchLimits.DEFAULTS);
+            sender.connections.send(new Envelope(3, 71, later), other.endpoints());
+
+            var doubted = new RaftMessage.Records(5, LEADER, 50, 45, FetchLimits.DEFAULTS.maxBytes(), List.of());
+            receiver.connections.send(new Envelope(1, arrived.correlation(), doubted), List.of());
+
+            assertThat(sender.failed.poll(20, TimeUnit.SECONDS)).isEqualTo(70);
+            assertThat(receiver.received).isEmpty();
+        }
+    }
+
     /** A stopping node would otherwise wait for answers that never come. The requests' timeout is far away. */
     @Test
     void requestsToAStoppedControllerFailAtOnce() throws Exception {
