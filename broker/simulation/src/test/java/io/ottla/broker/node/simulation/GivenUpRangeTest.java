@@ -56,20 +56,24 @@ class GivenUpRangeTest {
     void aBatchWithAFlippedLeaderEpochIsNotKeptAsIntact() {
         try (ScriptedPartition partition = new ScriptedPartition(1)) {
             partition.cluster.log().expectFindings();
-            partition.create(List.of(1));
+            List<Integer> replicas = List.of(1, 2);
+            partition.create(replicas);
             partition.fill(3);
-            Path segment = partition.segments(1).getFirst();
-            partition.restart(1, () -> {
-                partition.files(1).flipBit(segment, Byte.SIZE * EPOCH_LOW_BYTE + 3);
-                partition.files(1).delete(segment.resolveSibling("leader-epoch-checkpoint"));
-            });
+            for (int node : replicas) {
+                Path segment = partition.segments(node).getFirst();
+                partition.files(node).in(segment.getParent()).forEach(partition.files(node)::writeBack);
+                partition.files(node).flipBit(segment, Byte.SIZE * EPOCH_LOW_BYTE + 3);
+                partition.cluster.host(node).losePower();
+            }
+            replicas.forEach(node -> partition.cluster.host(node).start());
+            partition.cluster.run(5_000);
             partition.awaitDamage(1);
 
             partition.await(
                     "the log is intact",
                     () -> partition.giveUp(new OffsetRange(0, 1)).unreadable().isEmpty());
 
-            assertThat(partition.offsets(1)).containsExactly(1L, 2L);
+            assertThat(partition.offsets(partition.state().leader())).containsExactly(1L, 2L);
         }
     }
 
