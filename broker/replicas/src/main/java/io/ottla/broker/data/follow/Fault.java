@@ -45,6 +45,7 @@ sealed interface Fault {
         SHRINKING("it first deletes the segments that the leader has deleted"),
         SEARCH_OUTDATED("its log changed during the search in tiered storage"),
         NOT_TIERED("its records are in tiered storage, but this broker does not know the topic as tiered"),
+        RESPONSE_OUTDATED("the response belongs to an earlier fetch"),
         NO_OFFSET("the leader did not tell where its log begins or ends"),
         END_REFUSED("the leader refuses a fetch at the end of this log");
 

@@ -17,6 +17,7 @@ package io.ottla.broker.data.follow;
  *   Fetching      ──the logs diverge, says a second response too─────────► Repairing
  *   Fetching      ──the offset is out of range───────────────────────────► Repairing
  *   Fetching      ──the leader starts at its uncommitted end─────────────► Repairing
+ *   Fetching      ──a high watermark comes in an outdated response───────► BackingOff
  *   Fetching      ──another error, or values that no leader can send─────► BackingOff
  *
  *   Appending     ──the records are written, and flushed if required─────► (next fetch)

@@ -426,7 +426,13 @@ final class LeaderFetcher {
 
     private void copy(CopiedPartition replica, PartitionData data, ShardTurn turn) {
         if (!replica.endsWhereItAsked()) {
-            session.include(replica);
+            boolean hasRecords = data.records() != null && data.records().sizeInBytes() > 0;
+            if (!hasRecords && data.highWatermark() > replica.partition().highWatermark()) {
+                // The leader repeats a high watermark only with records, or if the partition has left the session.
+                backOff(replica, Fault.Plain.RESPONSE_OUTDATED, turn);
+            } else {
+                session.include(replica);
+            }
             return;
         }
         Verdict verdict = ResponseCheck.verdictFor(data, replica.facts(repair.maySkip(replica)));
