@@ -161,10 +161,14 @@ final class SimulatedConnections implements PeerCalls {
                     ByteBuffer arrived = cluster.flips().pass(request, traffic(), address, bytes.flip());
                     R read = call.reader().read(new WireReader(arrived), version);
                     // Another response may reuse the memory. A test fails if a log still needs these records.
-                    end(new Outcome.Answered<>(read, version, () -> Arrays.fill(arrived.array(), (byte) -1)));
+                    end(new Outcome.Answered<>(read, version, () -> overwrite(arrived)));
                 }
             };
             unlessStuck(network.isTooLarge(port.address, address, bytes::capacity), () -> back(arrival));
+        }
+
+        private static void overwrite(ByteBuffer bytes) {
+            Arrays.fill(bytes.array(), bytes.arrayOffset(), bytes.arrayOffset() + bytes.capacity(), (byte) -1);
         }
 
         private BitFlip.Traffic traffic() {
