@@ -168,7 +168,9 @@ final class RecordRemains {
             in.position(in.position() + length);
             Varint.readLong(record);
             int offsetDelta = Varint.read(record);
-            int headers = skipField(record) && skipField(record) ? Varint.read(record) : -1;
+            boolean isKeyWhole = skipField(record);
+            boolean isValueWhole = isKeyWhole && skipField(record);
+            int headers = isValueWhole ? Varint.read(record) : -1;
             while (headers > 0 && skipField(record) && skipField(record)) {
                 headers--;
             }
