@@ -21,6 +21,7 @@
     <module>wire/codegen</module>
     <module>controller/codegen</module>
     <module>wire</module>
+    <module>broker/text</module>
     <module>storage</module>
     <module>extensions/s3</module>
     <module>extensions/schemas</module>
@@ -28,13 +29,14 @@
     <module>controller</module>
     <module>extensions/plugin-bridge</module>
     <module>package/demo</module>
-    <module>package/image/tools</module>
+    <module>broker/tools</module>
     <module>broker/parent</module>
     <module>broker/network</module>
     <module>broker/replicas</module>
     <module>broker/coordinators</module>
     <module>broker/server</module>
     <module>broker/transfer</module>
+    <module>broker/admin</module>
     <module>broker/console</module>
     <module>broker/library</module>
     <module>broker/embedded</module>
@@ -176,6 +178,11 @@
       <dependency>
         <groupId>io.ottla</groupId>
         <artifactId>ottla-wire</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ottla</groupId>
+        <artifactId>ottla-broker-text</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -114,9 +114,6 @@
                     <include>image/**</include>
                     <include>monitoring/**</include>
                   </includes>
-                  <excludes>
-                    <exclude>image/tools/**</exclude>
-                  </excludes>
                 </resource>
               </resources>
             </configuration>

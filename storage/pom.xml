@@ -19,6 +19,10 @@
       <artifactId>ottla-wire</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-broker-text</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

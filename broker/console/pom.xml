@@ -24,6 +24,11 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
+      <artifactId>ottla-broker-admin</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
       <artifactId>ottla-broker-network</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

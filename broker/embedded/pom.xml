@@ -180,6 +180,7 @@
                   </includes>
                   <excludes>
                     <exclude>**/package-info.class</exclude>
+                    <exclude>io/ottla/option/**</exclude>
                     <exclude>**/MarkForJava17.class</exclude>
                     <exclude>**/UnrelocatedTreePMap.class</exclude>
                   </excludes>

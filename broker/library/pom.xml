@@ -41,6 +41,13 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
+      <artifactId>ottla-broker-admin</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
       <artifactId>ottla-broker-network</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

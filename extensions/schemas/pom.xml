@@ -19,7 +19,7 @@
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-storage</artifactId>
+      <artifactId>ottla-broker-text</artifactId>
     </dependency>
     <dependency>
       <groupId>org.pcollections</groupId>

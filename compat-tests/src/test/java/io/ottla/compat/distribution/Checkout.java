@@ -26,7 +26,8 @@ import javax.tools.ToolProvider;
 record Checkout(Path root) {
     static final Duration AT_MOST = Duration.ofMinutes(2);
 
-    private static final String FOLDERS = "bin jdk/bin wire storage controller broker package/demo package/image/tools"
+    private static final String FOLDERS = "bin jdk/bin wire storage controller broker/text broker/tools package/demo"
+            + " package/image"
             + " extensions/schemas extensions/schema-formats extensions/s3 extensions/plugin-bridge";
 
     private static final String MAVEN = """

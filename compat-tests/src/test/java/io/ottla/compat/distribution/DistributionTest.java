@@ -24,7 +24,7 @@ class DistributionTest {
 
     private static final List<String> NAMED = List.of(
             "ottla-(wire|storage|schemas|controller|plugin-bridge|broker|program)",
-            "ottla-broker-(network|replicas|coordinators|server|transfer|console|library)",
+            "ottla-broker-(text|admin|network|replicas|coordinators|server|transfer|console|library)",
             "netty-(handler|transport|transport-native-unix-common|buffer|common|codec-base|codec-http|resolver)",
             "netty-tcnative-classes",
             "jctools-core",
@@ -58,7 +58,8 @@ class DistributionTest {
             String.join("|", CODECS),
             "log4j-(api|to-slf4j)",
             "slf4j-(api|simple)",
-            "ottla-tools");
+            "picocli",
+            "ottla-(tools|broker-text)");
 
     /** The jars in the folder {@code s3}: the AWS SDK and its client for HTTP. */
     private static final List<String> NAMED_FOR_S3 = List.of(

@@ -95,9 +95,9 @@ class FirstUseTest {
     void aChangeOutdatesOnlyItsPartAndTheWhole() throws IOException {
         checkout.run("prepare");
         checkout.touch("broker/server/src/test/A.java");
-        checkout.touch("package/image/tools/classes");
+        checkout.touch("broker/tools/classes");
 
-        assertThat(checkout.run("topics").errors()).contains("package/image/tools/classes has changed");
+        assertThat(checkout.run("topics").errors()).contains("broker/tools/classes has changed");
         checkout.run("start");
         checkout.touch("broker/server/src/main/A.java");
         assertThat(checkout.run("start").errors()).contains("main/A.java has changed");

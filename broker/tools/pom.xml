@@ -5,11 +5,11 @@
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
     <version>${revision}</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ottla-tools</artifactId>
   <name>Ottla :: tools</name>
-  <description>Apache Kafka's command line tools, and what makes them start fast.</description>
+  <description>The commands on Kafka's client, such as read and write, Kafka's own tools, and what makes them start fast.</description>
 
   <properties>
     <module.name>ottla.tools</module.name>
@@ -17,6 +17,14 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-broker-text</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
@@ -47,21 +55,10 @@
       <version>${log4j.version}</version>
       <scope>runtime</scope>
     </dependency>
-    <!-- For "consume" with decoding. The launcher adds these two from the folder "lib". Kafka keeps its own libraries. -->
+    <!-- For "consume" with decoding. The launcher adds this jar from the folder "lib". Kafka keeps its own libraries. -->
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-schemas</artifactId>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.ottla</groupId>
-      <artifactId>ottla-storage</artifactId>
       <scope>provided</scope>
       <exclusions>
         <exclusion>
@@ -152,7 +149,7 @@
                 kafka_2.13,scala-library,scala-logging_2.13,
                 jopt-simple,argparse4j,jackson-core,jackson-databind,jackson-annotations,jackson-dataformat-csv,
                 jackson-datatype-jdk8,re2j,metrics-core,commons-validator,slf4j-api,slf4j-simple,log4j-api,
-                log4j-to-slf4j,jose4j,pcollections,lz4-java,snappy-java,zstd-jni
+                log4j-to-slf4j,jose4j,pcollections,lz4-java,snappy-java,zstd-jni,ottla-broker-text,picocli
               </includeArtifactIds>
               <outputDirectory>${distribution}/tools</outputDirectory>
             </configuration>
