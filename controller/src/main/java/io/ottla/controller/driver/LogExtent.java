@@ -20,7 +20,7 @@ import java.util.Set;
  * @param endOffset the offset after the last record of this part
  * @param end a sentence with the file and {@code endOffset}, for error messages
  * @param mayHaveLostItsEnd true if the log is empty or damaged
- * @param damage describes damage in the middle of the log; empty when there is none
+ * @param damage describes damage in the middle of the log, or a read error; empty when there is none
  * @param wrongEpoch describes the first batch whose epoch cannot be right. The checksum does not cover the epoch
  */
 record LogExtent(
@@ -31,6 +31,9 @@ record LogExtent(
         Reader reader = new Reader(disk);
         for (SegmentFileName segment : segmentsIn(names)) {
             reader.read(folder.resolve(segment.toString()), segment.baseOffset());
+        }
+        if (reader.readError.isPresent()) {
+            Sectors.requireReadableFolder(disk, folder);
         }
         return reader.extent(folder);
     }
@@ -64,10 +67,14 @@ record LogExtent(
         /** The timestamps of the damaged batch and of the batches after it. */
         private final Set<Long> timestamps = new HashSet<>();
 
+        private Path currentFile;
         private Path endFile;
         private long endOffset;
         private boolean isEmpty = true;
         private String damage = "";
+        /** Describes the first bytes that the disk has not delivered. Such bytes are no sign of a torn write. */
+        private Optional<String> readError = Optional.empty();
+
         private int lastEpoch;
         private Optional<String> wrongEpoch = Optional.empty();
         private ByteBuffer window = ByteBuffer.allocate(0);
@@ -88,14 +95,15 @@ record LogExtent(
                     endOffset,
                     end,
                     isEmpty || !damage.isEmpty(),
-                    timestamps.size() > 1
+                    timestamps.size() > 1 && readError.isEmpty()
                             ? Optional.of(
                                     "The metadata log is damaged: " + damage + ", and undamaged batches follow it")
-                            : Optional.empty(),
+                            : readError,
                     wrongEpoch);
         }
 
         void read(Path path, long baseOffset) throws IOException {
+            currentFile = path;
             if (endFile == null) {
                 endOffset = baseOffset;
             }
@@ -195,11 +203,22 @@ record LogExtent(
                     window = ByteBuffer.allocate(count);
                 }
                 window.clear();
-                Sectors.readAround(file, position, window);
+                long end = position + Sectors.readUpToError(file, position, window);
+                if (window.hasRemaining() && end < file.size()) {
+                    noteReadError(end);
+                    Sectors.readAround(file, end, window);
+                }
                 window.flip();
                 windowStart = position;
             }
             batch.wrap(window, (int) (position - windowStart));
+        }
+
+        private void noteReadError(long position) {
+            if (readError.isEmpty()) {
+                readError = Optional.of("The metadata log is damaged: the disk cannot read " + currentFile
+                        + " at position " + position);
+            }
         }
     }
 }

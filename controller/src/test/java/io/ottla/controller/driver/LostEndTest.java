@@ -7,10 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.controller.raft.Forgotten;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -100,6 +103,30 @@ final class LostEndTest {
         harness.traces = MetadataCheck.Traces.NONE;
         cut(bytesBeforeTopic);
         assertRefused("committed-offset shows that it once reached offset");
+    }
+
+    /** Without the read error, the last batch would pass for a torn write. */
+    @Test
+    void anUnreadableLastBatchIsNoTornWrite() throws IOException {
+        harness.traces = MetadataCheck.Traces.NONE;
+        harness.deleteCommittedOffset();
+        harness.disk.breakSector(LOG, harness.disk.stat(LOG).sizeBytes() - 1);
+        assertRefused("the disk cannot read");
+
+        harness.disk.healSectors(LOG);
+        assertThat(harness.open().image().topics().byName()).containsOnlyKeys("t");
+    }
+
+    @Test
+    void oneOfSeveralControllersChangesNothingWhileTheDiskRefusesAllReads() throws IOException {
+        harness.others = MetadataCheck.Others.FELLOW_CONTROLLERS;
+        List<String> names = harness.disk.list(LOG.getParent());
+        harness.disk.inject((operation, path) -> operation == SimulatedDisk.Operation.READ
+                ? Optional.of(new IOException("Input/output error"))
+                : Optional.empty());
+
+        assertThatThrownBy(this::check).hasMessageContaining("the disk cannot read");
+        assertThat(harness.disk.list(LOG.getParent())).isEqualTo(names);
     }
 
     @Test

@@ -29,6 +29,8 @@ public final class Sectors {
     /** This many unreadable sectors at the end of a file count as a failure of the disk. */
     private static final int FAILED_END_SECTORS = 4;
 
+    private static final int BLOCK_BYTES = 256 * 1024;
+
     private Sectors() {}
 
     /** True if the device has failed to deliver bytes. False if the file is closed, missing or forbidden, for example. */
@@ -100,6 +102,37 @@ public final class Sectors {
             }
         }
         throw new IOException("the disk cannot read any of the last " + FAILED_END_SECTORS + " sectors of " + path);
+    }
+
+    /** Throws if the disk delivers no byte of any file in the folder. A bad sector cannot explain that. */
+    public static void requireReadableFolder(Disk disk, Path folder) throws IOException {
+        for (String name : disk.list(folder)) {
+            if (disk.stat(folder.resolve(name)).kind() == Disk.Kind.FILE) {
+                try (DiskFile file = disk.open(folder.resolve(name), Disk.Mode.READ)) {
+                    if (hasReadableByte(file)) {
+                        return;
+                    }
+                }
+            }
+        }
+        throw new IOException("the disk cannot read any file in " + folder);
+    }
+
+    /** False for an empty file, and for a file of which the disk delivers nothing. */
+    public static boolean hasReadableByte(DiskFile file) throws IOException {
+        long size = file.size();
+        return size > 0 && (tryToRead(file, 0, ByteBuffer.allocate(1)) || nextReadable(file, 0, size) < size);
+    }
+
+    /** True if the disk delivers all bytes from {@code position} to the file's end. */
+    public static boolean isReadableFrom(DiskFile file, long position) throws IOException {
+        long size = file.size();
+        ByteBuffer block = ByteBuffer.allocate(Math.clamp(size - position, 1, BLOCK_BYTES));
+        long next = position;
+        do {
+            next += readUpToError(file, next, block.clear());
+        } while (next < size && !block.hasRemaining());
+        return next >= size;
     }
 
     private static boolean isReadableOrEnd(DiskFile file, long position, long end) throws IOException {

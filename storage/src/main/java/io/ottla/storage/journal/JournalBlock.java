@@ -29,6 +29,8 @@ final class JournalBlock {
     /** Its position is the end of the entries. */
     private final ByteBuffer bytes;
 
+    private boolean hasMetReadError;
+
     /** Gets the entries of a block. */
     @FunctionalInterface
     interface Visitor {
@@ -85,8 +87,7 @@ final class JournalBlock {
 
     /** Returns false if no intact block begins at this position. */
     boolean read(DiskFile file, long position) throws IOException {
-        if (Sectors.readUpToError(file, position, bytes.slice(0, HEADER_BYTES)) < HEADER_BYTES
-                || bytes.getInt(MAGIC_AT) != MAGIC) {
+        if (!load(file, position, HEADER_BYTES) || bytes.getInt(MAGIC_AT) != MAGIC) {
             return false;
         }
         int length = bytes.getInt(LENGTH_AT);
@@ -94,7 +95,18 @@ final class JournalBlock {
             return false;
         }
         bytes.position(length);
-        return Sectors.readUpToError(file, position, bytes.slice(0, length)) == length && bytes.getInt(0) == checksum();
+        return load(file, position, length) && bytes.getInt(0) == checksum();
+    }
+
+    private boolean load(DiskFile file, long position, int length) throws IOException {
+        int count = Sectors.readUpToError(file, position, bytes.slice(0, length));
+        hasMetReadError |= count < length && position + count < file.size();
+        return count == length;
+    }
+
+    /** True if any {@link #read} has failed because the disk did not deliver the bytes. */
+    boolean hasMetReadError() {
+        return hasMetReadError;
     }
 
     long round() {

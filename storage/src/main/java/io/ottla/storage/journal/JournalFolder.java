@@ -63,6 +63,18 @@ public record JournalFolder(Disk disk, Path logDir) {
         disk.forceDirectory(folder);
     }
 
+    /** Gives the journal a name that no start looks at, such as {@code ottla-journal.unreadable.1}. Returns its new path. */
+    Path setAside() throws IOException {
+        for (int number = 1; ; number++) {
+            Path kept = logDir.resolve(NAME + ".unreadable." + number);
+            if (!disk.exists(kept)) {
+                disk.rename(logDir.resolve(NAME), kept);
+                disk.forceDirectory(logDir);
+                return kept;
+            }
+        }
+    }
+
     /** Call this only when the segments have all entries on disk. */
     void delete() throws IOException {
         for (Path folder : List.of(logDir.resolve(NAME), logDir.resolve(BARRIER))) {

@@ -9,6 +9,7 @@ import io.ottla.storage.disk.FailedSyncMark;
 import io.ottla.storage.disk.Fsync;
 import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.RefusalReason;
+import io.ottla.storage.disk.Sectors;
 import io.ottla.storage.disk.ShortageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
  * Copies a journal's entries back into their segments, and deletes it. It can be repeated after an interruption.
  *
  * <p>If the journal is damaged or missing, the marks stay. They tell the recovery of each log that it may lack records.
+ * A journal with a bad sector is set aside, and not deleted.
  */
 public final class JournalReplay {
     private static final Logger LOG = LoggerFactory.getLogger(JournalReplay.class);
@@ -48,6 +50,9 @@ public final class JournalReplay {
 
     /** By the name of the partition's folder; null until a mark needs them. */
     private Map<String, Long> cleanedOffsets;
+
+    /** The journal's files that have a bad sector. */
+    private final List<Path> unreadable = new ArrayList<>();
 
     private final Set<Path> forced = new HashSet<>();
     private final List<FailedSyncException> failedSyncs = new ArrayList<>();
@@ -120,6 +125,10 @@ public final class JournalReplay {
         }
         // The logs that were deleted before a kill must not come back without the journal.
         disk.forceDirectory(folder.logDir());
+        if (!unreadable.isEmpty()) {
+            Path kept = folder.setAside();
+            LOG.warn("The disk cannot read all of {}. The journal is kept in {} until you delete it", unreadable, kept);
+        }
         folder.delete();
     }
 
@@ -230,7 +239,8 @@ public final class JournalReplay {
         }
         rounds.sort(Comparator.comparingLong(Round::number));
         // The start of the older round may have been overwritten by the torn first block of a new one.
-        return rounds.size() == folder.files().size()
+        return unreadable.isEmpty()
+                && rounds.size() == folder.files().size()
                 && rounds.stream().noneMatch(Round::hasGap)
                 && rounds.getLast().start() == 0;
     }
@@ -252,7 +262,22 @@ public final class JournalReplay {
                 }
             }
             entries.flush();
+            if (block.hasMetReadError()) {
+                requireBadSector(file, path);
+                unreadable.add(path);
+            }
             return newest;
+        }
+    }
+
+    /** Throws if the read errors are too many for a bad sector, or have passed. The next start may then get all entries. */
+    private static void requireBadSector(DiskFile file, Path path) throws IOException {
+        if (!Sectors.hasReadableByte(file)) {
+            throw new IOException("the disk cannot read " + path);
+        }
+        Sectors.requireReadableEnd(file, path);
+        if (Sectors.isReadableFrom(file, 0)) {
+            throw new IOException("the disk has refused to read " + path + ", and then delivered the same bytes");
         }
     }
 

@@ -16,6 +16,7 @@ import io.ottla.storage.journal.JournalFolder;
 import io.ottla.storage.journal.JournalMark;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /** A start finds a journal in a folder that an operator, another broker or a fault has changed since the crash. */
 class JournalReplayTest {
     private static final Path BARRIER = LogTestBed.LOG_DIR.resolve(JournalFolder.BARRIER);
+    private static final int PAGE_BYTES = 4096;
 
     private final JournalTestBed bed = new JournalTestBed(1);
     private final LogTestBed logs = bed.logs;
@@ -180,6 +182,35 @@ class JournalReplayTest {
         bed.replay();
 
         assertThat(written).containsExactly(segment);
+    }
+
+    @Test
+    void theJournalStaysWhileTheDiskRefusesAllReads() throws IOException {
+        loseUnforcedBytes();
+        logs.simulatedDisk()
+                .inject((operation, path) -> operation == SimulatedDisk.Operation.READ
+                        ? Optional.of(new IOException("Input/output error"))
+                        : Optional.empty());
+
+        assertThatThrownBy(bed::replay).hasMessageContaining("cannot read");
+        logs.simulatedDisk().heal();
+
+        assertThat(bed.readAfterPowerFailure()).isEqualTo(bed.acknowledged);
+    }
+
+    /** A damaged last block would pass for a torn write. */
+    @Test
+    void aFileWithABadSectorInItsLastBlockIsKeptAndSoAreTheMarks() throws IOException {
+        Path file = bed.folder.files().getFirst();
+        ByteBuffer written = logs.simulatedDisk().content(file);
+        logs.simulatedDisk().breakSector(file, 2 * PAGE_BYTES);
+
+        bed.replay();
+
+        Path kept = LogTestBed.LOG_DIR.resolve("ottla-journal.unreadable.1").resolve(file.getFileName());
+        logs.simulatedDisk().healSectors(kept);
+        assertThat(logs.simulatedDisk().content(kept)).isEqualTo(written);
+        assertThat(JournalMark.in(logs.folder, logs.names())).isNotEmpty();
     }
 
     private Path setAside() throws IOException {

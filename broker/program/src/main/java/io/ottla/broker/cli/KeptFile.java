@@ -37,7 +37,6 @@ import java.util.stream.Stream;
 final class KeptFile {
     private static final Pattern NAME = Pattern.compile("\\d{20}\\.log\\.cut-.+");
     private static final int UNPACKED_BYTES_MAX = 128 << 20;
-    private static final int BLOCK_BYTES = 1 << 20;
 
     private final Path path;
 
@@ -141,7 +140,7 @@ final class KeptFile {
     private ByteBuffer map() throws IOException {
         Disk disk = FileDisk.forThisSystem();
         try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
-            if (isReadable(file)) {
+            if (Sectors.isReadableFrom(file, 0)) {
                 return map(path);
             }
             Path copy = Files.createTempFile("ottla-salvage", null);
@@ -153,15 +152,6 @@ final class KeptFile {
                 disk.delete(copy);
             }
         }
-    }
-
-    private static boolean isReadable(DiskFile file) throws IOException {
-        ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
-        long position = 0;
-        do {
-            position += Sectors.readUpToError(file, position, block.clear());
-        } while (!block.hasRemaining());
-        return position >= file.size();
     }
 
     private static ByteBuffer map(Path readable) throws IOException {

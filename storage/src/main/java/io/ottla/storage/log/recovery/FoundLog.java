@@ -37,7 +37,8 @@ record FoundLog(
     static FoundLog gather(Disk disk, RecoveryRequest request, Optional<ExpectedLog> ofReplica) throws IOException {
         ExpectedLog expected = ofReplica.orElse(NOTHING);
         LogHealth health = new LogHealth(expected.condition());
-        List<String> names = RebuildFile.reveal(disk, request.folder());
+        List<String> names =
+                UnreadableEnd.finishInterrupted(disk, request.folder(), RebuildFile.reveal(disk, request.folder()));
         if (!request.cleanShutdown() && names.equals(List.of(PartitionMetadataFile.NAME))) {
             finishCreation(disk, request.folder());
         }

@@ -1,7 +1,9 @@
 package io.ottla.storage.log.recovery;
 
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.Fsync;
+import io.ottla.storage.disk.Sectors;
 import io.ottla.storage.log.CutRecords;
 import io.ottla.storage.log.LogTrust;
 import io.ottla.storage.log.Loggers;
@@ -19,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import org.slf4j.Logger;
 
@@ -104,8 +107,21 @@ final class ListedFiles {
         if (sizeOf(name) != entry.sizeBytes() || name.baseOffset() == listed.lastKey()) {
             return false;
         }
-        return SegmentEnd.ifIntact(new FilePool(disk, 1), request.folder(), name).stream()
-                .anyMatch(endOffset -> entry.mayEndAt(endOffset, nextListed(name.baseOffset())));
+        OptionalLong end = SegmentEnd.ifIntact(new FilePool(disk, 1), request.folder(), name);
+        if (end.isEmpty() && (name.stage() == Stage.SWAP || name.stage() == Stage.CLEANED)) {
+            requireReadable(name);
+        }
+        return end.stream().anyMatch(endOffset -> entry.mayEndAt(endOffset, nextListed(name.baseOffset())));
+    }
+
+    /** The file would be deleted as a leftover, although the segments that it replaces may be gone. */
+    private void requireReadable(SegmentFileName name) throws IOException {
+        try (DiskFile file = disk.open(path(name), Disk.Mode.READ)) {
+            if (!Sectors.isReadableFrom(file, 0)) {
+                throw new IOException("the disk cannot read all of " + path(name)
+                        + ". If the error lasts, move the file out of the log directory");
+            }
+        }
     }
 
     /** The indexes go, since they may be those of another version. The recovery rebuilds them. */

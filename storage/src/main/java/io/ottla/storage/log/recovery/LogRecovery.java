@@ -47,7 +47,8 @@ import org.slf4j.Logger;
  *   <li>After the recovery point, the log ends at the first damaged batch. A replica whose process was only killed
  *       keeps the later batches, since the other replicas may be damaged there. So does one that knew of the damage.
  *       Every log but the metadata log keeps the batches after a bad sector.
- *   <li>The recovery fails if the disk refuses a long stretch at a segment's end, since the error may pass.
+ *   <li>The recovery fails if the disk refuses a long stretch at a segment's end, since the error may pass. A shorter
+ *       stretch is never truncated: see {@link UnreadableEnd}.
  * </ul>
  *
  * <p>An instance recovers one folder. Any thread may run it, and then hands the result to the log's owner.
@@ -307,21 +308,27 @@ public final class LogRecovery {
         boolean isPassed = end.isReadError() && request.keepsBatchesAfterBadSectors();
         boolean mayBeTorn = !flushed && !isKnown && !isWhole && !isPassed;
         boolean isEndOfLog = mayBeTorn && end.nextOffset() >= request.flushedEndOffset();
-        if (isEndOfLog) {
-            takeOutFrom(index + 1);
-        }
         if (isEndOfLog || index == segments.count() - 1) {
-            health.markAtMost(LogTrust.UNSURE);
-            cut.cutOff(
-                    segment,
-                    end,
-                    end.hasBatchAfter() || end.isReadError() || end.nextOffset() < request.flushedEndOffset());
+            endLogIn(index, end);
         } else {
             LOG.warn("{} is damaged from position {} on: {}", logFile(segment), end.position(), end.damage());
             health.noteDamage(end.nextOffset(), segments.get(index + 1).baseOffset());
             for (AbortedTransaction transaction : end.abortedAfter()) {
                 segment.noteAborted(transaction);
             }
+        }
+    }
+
+    /** Removes all that follows the last good batch of a segment. */
+    private void endLogIn(int index, SegmentEnd end) throws IOException {
+        LogSegment segment = segments.get(index);
+        Optional<UnreadableEnd> unreadable = UnreadableEnd.find(disk, request.folder(), segment, end);
+        takeOutFrom(index + 1);
+        health.markAtMost(LogTrust.UNSURE);
+        if (unreadable.isPresent()) {
+            unreadable.get().setAside(cut);
+        } else {
+            cut.cutOff(segment, end, end.hasBatchAfter() || end.nextOffset() < request.flushedEndOffset());
         }
     }
 

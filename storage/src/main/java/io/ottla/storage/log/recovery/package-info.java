@@ -10,6 +10,7 @@
  *                         ├─ SegmentInspection                 which indexes have to be rebuilt
  *                         ├─ RecoveredBatches                  passes the batches that are read to the next two
  *                         ├─ EpochRecovery, ProducerRecovery   leader epochs and producers
+ *                         ├─ UnreadableEnd                     keeps a file whose end the disk cannot read
  *                         ├─ ListCheck                         the listed records that are missing
  *                         └─ LossSigns                         the losses that checkpoints and other files tell of
  * </pre>
