@@ -2,15 +2,17 @@ package io.ottla.broker.observe.console;
 
 import io.ottla.broker.observe.lag.Position;
 import io.ottla.storage.TopicPartition;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
  * Tells how fast the lag of each group changes. For use by one thread.
  *
  * <p>The lag of a healthy group rises between two commits, and drops at each. So a change counts only if it is larger
- * than this swing.
+ * than this swing, or if it shows in the {@linkplain CommitLags lags that the commits leave}.
  *
  * <pre>
  *    /|  /|  /|  /|     steady                  /|/     growing
@@ -46,13 +48,18 @@ final class LagTrends {
      * @param step the records of the last commit; 0 if none was seen
      * @param sinceMs the last time at which the group committed or had no lag
      * @param gained the lag that was added since then
+     * @param commits null until a commit was seen
      */
-    private record Progress(long committed, long lag, long step, long sinceMs, long gained) {
+    private record Progress(long committed, long lag, long step, long sinceMs, long gained, CommitLags commits) {
         Progress next(long newCommitted, long newLag, long nowMs) {
             if (newCommitted != committed) {
-                return new Progress(newCommitted, newLag, Math.max(0, newCommitted - committed), nowMs, 0);
+                long newStep = Math.max(0, newCommitted - committed);
+                long produced = Math.max(0, newCommitted + newLag - committed - lag);
+                var commit = new CommitLags.Commit(nowMs, newLag, Math.min(produced, newStep));
+                CommitLags all = commits == null ? CommitLags.of(commit) : commits.with(commit);
+                return new Progress(newCommitted, newLag, newStep, nowMs, 0, all);
             }
-            return new Progress(committed, newLag, step, newLag == 0 ? nowMs : sinceMs, gained + newLag - lag);
+            return new Progress(committed, newLag, step, newLag == 0 ? nowMs : sinceMs, gained + newLag - lag, commits);
         }
     }
 
@@ -82,7 +89,7 @@ final class LagTrends {
                 long lag = position.lag().getAsLong();
                 Reader reader = new Reader(group.name(), position.partition());
                 Progress first = new Progress(
-                        position.committed(), lag, 0, nowMs - position.lagMs().orElse(0), 0);
+                        position.committed(), lag, 0, nowMs - position.lagMs().orElse(0), 0, null);
                 Progress before = progress.getOrDefault(reader, first);
                 next.put(reader, before.next(position.committed(), lag, nowMs));
                 change += lag - before.lag();
@@ -92,7 +99,7 @@ final class LagTrends {
     }
 
     /**
-     * The change of a group's lag in records per second; 0 if commits explain it. NaN if only the next commit can tell.
+     * The change of a group's lag in records per second; 0 if commits explain it. NaN if only further commits can tell.
      *
      * @param group of the last reading
      */
@@ -100,12 +107,16 @@ final class LagTrends {
         long pauseMsMax = group.isEmpty() ? EMPTY_PAUSE_MS_MAX : PAUSE_MS_MAX;
         double usualSwing = 0;
         double swing = 0;
+        List<CommitLags> commits = new ArrayList<>();
         for (Position position : group.positions()) {
             Progress known = progress.get(new Reader(group.name(), position.partition()));
             if (known != null && nowMs - known.sinceMs() <= pauseMsMax) {
                 double usual = COMMIT_MARGIN * known.step();
                 usualSwing += usual;
                 swing += Math.max(usual, (double) known.gained());
+                if (known.commits() != null && nowMs - known.commits().latest().atMs() <= pauseMsMax) {
+                    commits.add(known.commits());
+                }
             }
         }
         String name = group.name();
@@ -116,6 +127,6 @@ final class LagTrends {
         if (group.lag().orElse(0) > swing && Math.abs(longer.sparseChange(name)) > swing) {
             return longer.sparsePerSecond(name);
         }
-        return swing > COMMIT_MARGIN * usualSwing ? Double.NaN : 0;
+        return swing > COMMIT_MARGIN * usualSwing ? Double.NaN : CommitLags.perSecond(commits);
     }
 }

@@ -98,6 +98,51 @@ class LagTrendsTest {
                 .allMatch(trend -> trend > truePerS / 2 && trend < truePerS * 2);
     }
 
+    /** Each partition gets ten records a second, so the lag grows by less than the records of one commit. */
+    @ParameterizedTest
+    @CsvSource({
+        "5000, 1003, 80",
+        "5000, 1003, 90",
+        "1000, 1003, 80",
+        "30000, 1003, 80",
+        "30000, 4100, 80",
+        "5000, 10050, 80"
+    })
+    void aSlowlyGrowingLagIsNeverSteady(long commitMs, long censusMs, int pacePercent) {
+        var trends = new Load(1, commitMs, ms -> ms / 100, ms -> ms * pacePercent / 10_000).trends(censusMs);
+
+        double truePerS = PARTITIONS * (100 - pacePercent) / 10.0;
+        assertThat(trends).allMatch(trend -> trend > 0 || trend.isNaN());
+        assertThat(trends.subList(trends.size() * 2 / 3, trends.size()))
+                .allMatch(trend -> trend > truePerS / 2 && trend < truePerS * 3);
+    }
+
+    /** Java's consumer commits only when it polls, which it does after 500 records. */
+    @Test
+    void aGroupThatCommitsLargeBatchesTooSeldomIsNeverSteady() {
+        var trends = new Load(1, 62_500, ms -> ms / 100, ms -> ms / 125).trends(1_003);
+
+        assertThat(trends).doesNotContain(0.0);
+    }
+
+    @Test
+    void aSlowlyShrinkingLagIsNeverSteady() {
+        var trends = new Load(1, 30_000, ms -> 5_000 + ms / 100, ms -> ms * 12 / 1_000).trends(1_003);
+
+        assertThat(trends).doesNotContain(0.0);
+        assertThat(trends.getLast()).isBetween(-9.0, -3.0);
+    }
+
+    @Test
+    void aCommitInTheMiddleOfABurstIsNoGrowth() {
+        LongUnaryOperator bursts = ms -> 1_000 * (ms / 21_000);
+        LongUnaryOperator inThreeSeconds = ms -> bursts.applyAsLong(ms) - Math.max(0, 1_000 - ms % 21_000 / 3);
+
+        var trends = new Load(3, 5_000, bursts, inThreeSeconds).trends(1_003);
+
+        assertThat(trends.subList(30, trends.size())).noneMatch(trend -> trend > 0 && trend < 100);
+    }
+
     @ParameterizedTest
     @CsvSource({"3, 36", "0, 11"})
     void aGroupThatCommitsNothingGrowsAndIsNeverSteady(int members, int readingsMax) {
