@@ -2,7 +2,7 @@
 // reason. With --pictures it also leaves pictures of each page, at three widths, light and dark, in
 // compat-tests/target/console. The variable CASES is a pattern that chooses cases by their names.
 
-import { ok, strictEqual } from 'node:assert'
+import { ok, rejects, strictEqual } from 'node:assert'
 import { createServer } from 'node:http'
 import kafkajs from 'kafkajs'
 import { chromium } from 'playwright-core'
@@ -259,6 +259,28 @@ for (const [name, hash] of Object.entries(PAGES)) {
 await Promise.all(waiting)
 // These cases add groups and traffic, which would change what the others see.
 await Promise.all(Object.entries({ ...contentCases(load, onPage, fits), ...schemaCases(broker, onPage, fits) }).map(([name, run]) => check(name, run)))
+await check('seven refused clients leave the graphs on the first screen', onPage('#/', async page => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await load.admin.createTopics({ waitForLeaders: true, topics: [{ topic: 'keyed', configEntries: [{ name: 'cleanup.policy', value: 'compact' }] }] })
+  // The page names up to three clients for each cause.
+  const mistakes = [['quiet-100', 'x'.repeat(2_000_000)], ['keyed', 'no key'], ['no name!', 'x']]
+  for (let client = 0; client < 7; client++) {
+    const [topic, value] = mistakes[client % mistakes.length]
+    const producer = new kafkajs.Kafka({ clientId: `lost-${client}`, brokers: [broker.bootstrap], logLevel: kafkajs.logLevel.NOTHING, retry: { retries: 0 } }).producer()
+    await producer.connect()
+    await rejects(producer.send({ topic, messages: [{ value }] }))
+    await producer.disconnect()
+  }
+  await page.waitForFunction(() => new Set(document.querySelector('.conditions').textContent.match(/lost-\d/g)).size === 7)
+  await fits(page, 'refused')
+  const graph = await page.locator('.history figure').first().boundingBox()
+  ok(graph.y + graph.height <= 720, `the first graph ends at ${graph.y + graph.height}`)
+  await page.locator('.conditions summary').click()
+  for (let client = 0; client < 7; client++) await page.locator('.conditions .state', { hasText: `lost-${client}` }).waitFor()
+}))
+await check('the figures of one broker name that broker', onPage('#/', async page => {
+  for (const name of ['Produced to broker 1', 'Sent by broker 1', 'Errors of broker 1 in 5 s']) await page.locator('.figures dt', { hasText: name }).waitFor()
+}))
 await load.stop()
 await check('an open page recovers when the broker has started again, and offers no changes that are off', async () => {
   const page = await open('#/topics')

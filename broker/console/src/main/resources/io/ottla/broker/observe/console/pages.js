@@ -17,9 +17,20 @@ const sentence = it => (it.cause ? h('a', { href: `#/${it.cause}` }, plain(it.se
 const remedy = it => (it.remedy ? h('div', { class: 'remedy' },
   h('p', null, it.why ? quiet(plain(it.why), ' ') : null, plain(it.remedy)), it.command && h('p', null, h('code', null, it.command))) : null)
 
-/** The most urgent problem, and the others below it. Each links to its cause, and has its remedy. */
+const lesser = it => [h('p', { class: `state ${it.level}` }, sentence(it)), remedy(it)]
+
+const LEVEL_WORDS = { bad: 'serious problem', warning: 'warning', note: 'note' }
+
+/** Several conditions behind one line, which counts them by level and has the colour of the most urgent. */
+function folded (all) {
+  const counts = Object.entries(LEVEL_WORDS).map(([level, word]) => [all.filter(it => it.level === level).length, word])
+  const words = counts.filter(([count]) => count > 0).map(([count, word]) => some(count, `more ${word}`))
+  return h('details', { 'data-key': 'more conditions' }, h('summary', null, h('span', { class: `state ${all[0].level}` }, words.join(', '))), all.map(lesser))
+}
+
+/** The most urgent problem, and the others below it. Each links to its cause, and has its remedy. A long list would hide the graphs. */
 const conditions = it => h('div', { class: 'conditions' }, h('h1', { class: `state ${it.level}` }, sentence(it)), remedy(it),
-  it.others.map(other => [h('p', { class: `state ${other.level}` }, sentence(other)), remedy(other)]))
+  it.others.length > 2 ? [lesser(it.others[0]), folded(it.others.slice(1))] : it.others.map(lesser))
 
 const mostFirst = all => [...all].sort((a, b) => b.recent - a.recent || b.total - a.total)
 
@@ -53,13 +64,14 @@ const now = () => ({
     return [
       conditions(it),
       figures(['Records in', perS(it.recordsPerS)],
-        ['Produced', `${bytes(it.traffic.at(-1)?.inBytesPerS ?? 0)}/s`, 'in'], ['Sent', `${bytes(it.traffic.at(-1)?.outBytesPerS ?? 0)}/s`, 'out'],
-        ['Disk left', left < Infinity ? bytes(left) : 'unknown'], ['Errors in 5 s', whole.format(recent), recent > 0 ? 'warning' : null]),
+        [`Produced to broker ${it.broker}`, `${bytes(it.traffic.at(-1)?.inBytesPerS ?? 0)}/s`, 'in'],
+        [`Sent by broker ${it.broker}`, `${bytes(it.traffic.at(-1)?.outBytesPerS ?? 0)}/s`, 'out'],
+        ['Disk left', left < Infinity ? bytes(left) : 'unknown'], [`Errors of broker ${it.broker} in 5 s`, whole.format(recent), recent > 0 ? 'warning' : null]),
       findings(it.findings), stuck(it.stuckGroups),
       this.history.show(), this.lastMinute.show(it),
       h('div', { class: 'halves' },
         section('Disk', folders(it.folders)),
-        section('Errors in responses to clients',
+        section(`Errors in the responses of broker ${it.broker}`,
           answers(errors, 'Error'),
           it.steps.length > 0 && h('details', null, h('summary', null, 'Usual steps of the protocol, which are no faults'), answers(mostFirst(it.steps), 'Code'))))
     ]
