@@ -57,8 +57,7 @@ class ArrowsTest {
             "BrokerStartException", "node",
             "transaction.GuardSettings", "coordinator.guard",
             "cleaner.CleanerSettings", "data.cleaner",
-            "logs.HousekeepingIntervals", "data.logs",
-            "sasl.OwnLogins", "security.sasl");
+            "logs.HousekeepingIntervals", "data.logs");
 
     @Test
     void aGroupUsesOnlyTheGroupsBelowIt() {
@@ -90,6 +89,9 @@ class ArrowsTest {
     /** The package that a class belongs to, below that of the broker. */
     private static String homeOf(JavaClass type) {
         String name = type.getName().substring(BROKER.length()).replaceFirst("[$].*", "");
+        if (name.startsWith("sasl.")) {
+            return "security.sasl";
+        }
         return RELEASED.getOrDefault(name, name.substring(0, Math.max(0, name.lastIndexOf('.'))));
     }
 

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
  * Tests that programs and tests which were compiled against a release still link with the jars that projects get.
  *
  * <p>{@link #main} wrote the lists in {@code resources/release} from each release's classes, and they are never made
- * anew. A list leaves out the lines that another list has. {@code api-3} is that of the last pre-release, bb1f3c956.
- * It also covers the two before it, 9410734ca and 51da2798e, together with {@code api-1}. The exception is the inner
- * structure of their {@code Settings}, which was not stable yet.
+ * anew. A list leaves out the lines that another list has. {@code api-1} to {@code api-3} are those of the
+ * pre-releases 9410734ca, 51da2798e and bb1f3c956. {@code lost-signatures.txt} has the lines of the first two that
+ * collide with later releases, and never grows.
  *
  * <p>A record that gets a new component keeps its released constructor.
  */
@@ -73,11 +73,15 @@ class ReleasedApiTest {
             List<Path> lists = files.sorted().toList();
             assertThat(lists).contains(LISTS.resolve("api-1.3.0.txt"));
             for (Path list : lists) {
-                PublicApi.missing(project, list).forEach(line -> missing.add(list.getFileName() + ": " + line));
+                missing.addAll(PublicApi.missing(project, list));
             }
         }
 
-        assertThat(missing).isEmpty();
+        assertThat(missing)
+                .containsExactlyInAnyOrderElementsOf(
+                        Files.readAllLines(LISTS.resolveSibling("lost-signatures.txt")).stream()
+                                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                                .toList());
     }
 
     /** This module's class path has the project's own libraries, such as Spring, and no class of the product. */

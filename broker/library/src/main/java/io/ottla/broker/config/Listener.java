@@ -16,4 +16,10 @@ public record Listener(String name, String host, int port, Security security, Op
     public SecurityProtocol securityProtocol() {
         return security.protocol();
     }
+
+    /** @deprecated see {@link PreReleaseViews} */
+    @Deprecated
+    public Listener(String name, String host, int port, SecurityProtocol protocol, Optional<Endpoint> advertised) {
+        this(name, host, port, PreReleaseViews.security(protocol), advertised);
+    }
 }

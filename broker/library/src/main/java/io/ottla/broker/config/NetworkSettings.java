@@ -40,7 +40,8 @@ public record NetworkSettings(
         SecurityProtocol ofControllers,
         ServerSettings server,
         OwnLogins ownLogins,
-        Map<String, ValueSource> sources) {
+        Map<String, ValueSource> sources)
+        implements PreReleaseViews.OfNetwork {
 
     /** Settings that hold all of their values themselves. */
     public NetworkSettings(
@@ -247,4 +248,30 @@ public record NetworkSettings(
                 tls.flatMap(endpoints -> endpoints.of(listener.name())),
                 logins);
     }
+
+    /** @deprecated see {@link PreReleaseViews} */
+    @Deprecated
+    public record Sockets(int sendBufferBytes, int receiveBufferBytes, int backlog) {
+        public static final int LEFT_TO_SYSTEM = ServerSettings.Sockets.LEFT_TO_SYSTEM;
+    }
+
+    /** @deprecated see {@link PreReleaseViews} */
+    @Deprecated
+    public record Connections(
+            int max,
+            int maxPerIp,
+            Map<String, Integer> maxPerIpOverrides,
+            int maxCreationRate,
+            long maxIdleMs,
+            ListenerLimits ofListeners) {}
+
+    /** @deprecated see {@link PreReleaseViews} */
+    @Deprecated
+    public record ListenerLimits(Map<String, Integer> max, Map<String, Integer> maxCreationRate) {
+        public static final ListenerLimits NONE = new ListenerLimits(Map.of(), Map.of());
+    }
+
+    /** @deprecated see {@link PreReleaseViews} */
+    @Deprecated
+    public record Requests(int maxFrameBytes, int maxInFlight, long maxInFlightBytes) {}
 }

@@ -38,6 +38,13 @@ public sealed interface Security {
             this(tls, logins, false);
         }
 
+        /** @deprecated see {@link PreReleaseViews} */
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public Sasl(Optional<Tls> tls, io.ottla.broker.sasl.SaslSettings logins) {
+            this(tls, logins.current());
+        }
+
         @Override
         public SecurityProtocol protocol() {
             return tls.isPresent() ? SecurityProtocol.SASL_SSL : SecurityProtocol.SASL_PLAINTEXT;

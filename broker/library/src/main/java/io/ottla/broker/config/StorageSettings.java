@@ -35,7 +35,8 @@ public record StorageSettings(
         SpaceReserve reserve,
         HousekeepingIntervals housekeeping,
         int producerIdExpirationMs,
-        CleanerSettings cleaner) {
+        CleanerSettings cleaner)
+        implements PreReleaseViews.OfStorage {
 
     /** @param temporary whether to create a temporary folder, and use it instead of the configured ones */
     static StorageSettings of(ConfigValues values, Map<String, String> given, boolean temporary) {
@@ -97,4 +98,15 @@ public record StorageSettings(
             throw new SettingsException("cannot create a temporary folder: " + e.getMessage());
         }
     }
+
+    /** @deprecated see {@link PreReleaseViews} */
+    @Deprecated
+    public record Cleaner(
+            boolean enabled,
+            int threads,
+            long dedupeBufferBytes,
+            int ioBufferBytes,
+            double ioBufferLoadFactor,
+            double ioMaxBytesPerSecond,
+            long backoffMs) {}
 }
