@@ -7,6 +7,9 @@ import io.ottla.broker.cli.manage.Right;
 import io.ottla.broker.observe.console.access.AclJson;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.controller.access.Acl;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -14,12 +17,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The commands {@code ottla acls list}, {@code grant} and {@code revoke}. */
 final class AclsProgram extends ShortForm {
-    private static final String ALL = "--all";
+    private static final Option<List<String>> USER =
+            Option.words("USER", "A name such as alice, or CN=alice for a certificate.");
+    private static final Option<Boolean> ALL = Option.flag("--all", "All ACLs that allow this user something.");
     private static final String PATTERNS = "A name that ends with * is a prefix, and '*' alone stands for all names or"
             + " all users. Each option may be given many times.";
 
@@ -28,41 +31,32 @@ final class AclsProgram extends ShortForm {
     }
 
     @Override
-    String description() {
-        return "Lists, grants and revokes rights. For denials, hosts and single operations, use 'ottla kafka-acls'.";
+    Usage usage(String name) {
+        var rights = Stream.of(Right.values()).map(AclsProgram::optionOf).toList();
+        Usage list = step("Lists all ACLs, or those that apply to a user.")
+                .with(Option.words("[USER]", "A name such as alice."));
+        Usage grant = step(
+                        "Grants rights to a user.",
+                        "Example: ottla acls grant alice --read orders --group 'billing-*'",
+                        PATTERNS)
+                .with(rights)
+                .with(USER, force("Also adds an ACL that locks other users out, or that a denial overrides."));
+        Usage revoke = step("Takes rights away, by the options that granted them.", PATTERNS)
+                .with(rights)
+                .with(USER, ALL, force("Also removes an ACL that opens a resource to all users, or that you need."));
+        return steps(
+                        "Lists, grants and revokes rights. For denials, hosts and single operations, use 'ottla kafka-acls'.")
+                .step("list", list)
+                .step("grant", grant)
+                .step("revoke", revoke);
     }
 
-    @Override
-    List<CommandSpec> steps() {
-        return List.of(
-                step("list", "Lists all ACLs, or those that apply to a user.")
-                        .addPositional(words("[USER]", "A name such as alice.")),
-                withRights(step(
-                                        "grant",
-                                        "Grants rights to a user.",
-                                        "Example: ottla acls grant alice --read orders --group 'billing-*'",
-                                        PATTERNS)
-                                .addPositional(words("USER", "A name such as alice, or CN=alice for a certificate.")))
-                        .addOption(force("Also adds an ACL that locks other users out, or that a denial overrides.")),
-                withRights(step("revoke", "Takes rights away, by the options that granted them.", PATTERNS)
-                                .addPositional(words("USER", "A name such as alice, or CN=alice for a certificate.")))
-                        .addOption(ListingCommand.flag(ALL, "All ACLs that allow this user something."))
-                        .addOption(force("Also removes an ACL that opens a resource to all users, or that you need.")));
-    }
-
-    private static CommandSpec withRights(CommandSpec step) {
-        for (Right right : Right.values()) {
-            var option = CommandLineModel.option(optionOf(right), right.isOnTopics() ? "TOPIC" : "ID", meaningOf(right))
-                    .type(List.class)
-                    .auxiliaryTypes(String.class);
-            // Only the name of a topic is sure to have no comma.
-            step.addOption((right.isOnTopics() ? option.splitRegex(",") : option).build());
-        }
-        return step;
-    }
-
-    private static String optionOf(Right right) {
-        return "--" + right.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    private static Option<List<String>> optionOf(Right right) {
+        String name = "--" + right.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        // Only the name of a topic is sure to have no comma.
+        return right.isOnTopics()
+                ? Option.text(name, "TOPIC", meaningOf(right)).commaSeparated()
+                : Option.text(name, "ID", meaningOf(right)).repeated();
     }
 
     private static String meaningOf(Right right) {
@@ -76,25 +70,23 @@ final class AclsProgram extends ShortForm {
     }
 
     @Override
-    int execute(String name, ParseResult parsed) throws IOException, InterruptedException {
-        if (name.equals("list")) {
-            return list(parsed, arguments(parsed).isEmpty() ? Optional.empty() : Optional.of(user(parsed)));
+    int execute(Arguments parsed) throws IOException, InterruptedException {
+        if (parsed.step().equals("list")) {
+            return list(parsed, parsed.words().isEmpty() ? Optional.empty() : Optional.of(user(parsed)));
         }
         String user = user(parsed);
         List<Acl> acls = Stream.of(Right.values())
-                .flatMap(right -> parsed.matchedOptionValue(optionOf(right), List.<String>of()).stream()
-                        .map(pattern -> right.aclFor(user, pattern)))
+                .flatMap(right -> parsed.all(optionOf(right)).stream().map(pattern -> right.aclFor(user, pattern)))
                 .distinct()
                 .toList();
-        boolean revokesAll = parsed.matchedOptionValue(ALL, false);
+        boolean revokesAll = parsed.has(ALL);
         if (acls.isEmpty() != revokesAll) {
-            throw wrongUse(
-                    parsed,
+            throw parsed.wrongUse(
                     revokesAll ? ALL + " does not go with single rights" : "name a right, such as --read orders");
         }
         return change(parsed, (client, outcome) -> {
             AclChanges changes = new AclChanges(client, ClientClock.REAL, outcome, user);
-            if (name.equals("grant")) {
+            if (parsed.step().equals("grant")) {
                 changes.grant(acls);
             } else if (revokesAll) {
                 changes.revokeAll();
@@ -104,7 +96,7 @@ final class AclsProgram extends ShortForm {
         });
     }
 
-    private int list(ParseResult parsed, Optional<String> user) throws IOException {
+    private int list(Arguments parsed, Optional<String> user) throws IOException {
         try (CommandClient client = connect(parsed)) {
             List<Acl> acls = AccessListing.acls(client).stream()
                     .filter(acl -> user.isEmpty() || AccessListing.concerns(acl, user.get()))

@@ -16,6 +16,9 @@ import io.ottla.broker.provision.plan.Leftovers;
 import io.ottla.broker.provision.plan.NeededMechanisms;
 import io.ottla.broker.provision.plan.Plan;
 import io.ottla.broker.provision.plan.Problem;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -25,19 +28,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla apply}: makes a cluster match the resources in files. */
 final class ApplyProgram extends ClientCommand {
-    private static final String FILE = "--filename";
-    private static final String SECRETS = "--secrets";
-    private static final String DRY_RUN = "--dry-run";
-    private static final String CHECK = "--check";
-    private static final String FORCE = "--force";
-    private static final String WAIT = "--wait";
-    private static final String MAX_REPLICAS = "--max-replicas";
+    private static final Option<List<Path>> FILE = Option.path(
+                    "--filename",
+                    "FILE",
+                    "A file with YAML or JSON, a folder of such files, or - for standard input. May be given many times.")
+            .orShort("-f")
+            .repeated()
+            .required();
+    private static final Option<Path> SECRETS =
+            Option.path("--secrets", "DIR", "A folder with passwords, each in the file NAME/KEY.");
+    private static final Option<Integer> MAX_REPLICAS = Option.integer(
+            "--max-replicas", "N", "Lowers replicas and min.insync.replicas to N, for a smaller cluster.");
+    private static final Option<Boolean> DRY_RUN =
+            Option.flag("--dry-run", "Prints the changes and lets the cluster check them, but makes none.");
+    private static final Option<Boolean> CHECK =
+            Option.flag("--check", "Prints the differences, and exits with 1 if there are any.");
+    private static final Option<Boolean> FORCE =
+            Option.flag("--force", "Also makes changes that may lose records, move keys or end a protection.");
+    private static final Option<Boolean> WAIT =
+            Option.flag("--wait", "Tries again until the cluster responds, and has enough brokers.");
 
     private final InputStream in;
 
@@ -58,47 +70,17 @@ final class ApplyProgram extends ClientCommand {
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec apply = CommandSpec.create();
-        apply.usageMessage()
-                .description(
+    Usage usage(String name) {
+        return client(
                         "Makes topics, users and the settings of groups match those in files.",
                         "Takes Strimzi's KafkaTopic and KafkaUser. Never deletes a topic or a user.")
-                .footer("%nExit codes: 0 success, 1 refused, failed or different, 2 wrong option or file.");
-        addOptions(apply);
-        apply.addOption(OptionSpec.builder("-f", FILE)
-                .paramLabel("FILE")
-                .description(
-                        "A file with YAML or JSON, a folder of such files, or - for standard input. May be given many times.")
-                .required(true)
-                .type(List.class)
-                .auxiliaryTypes(Path.class)
-                .build());
-        apply.addOption(CommandLineModel.option(SECRETS, "DIR", "A folder with passwords, each in the file NAME/KEY.")
-                .type(Path.class)
-                .build());
-        apply.addOption(CommandLineModel.option(
-                        MAX_REPLICAS, "N", "Lowers replicas and min.insync.replicas to N, for a smaller cluster.")
-                .type(Integer.class)
-                .build());
-        return apply.addOption(flag(DRY_RUN, "Prints the changes and lets the cluster check them, but makes none."))
-                .addOption(flag(CHECK, "Prints the differences, and exits with 1 if there are any."))
-                .addOption(flag(FORCE, "Also makes changes that may lose records, move keys or end a protection."))
-                .addOption(flag(WAIT, "Tries again until the cluster responds, and has enough brokers."))
-                .addOption(output.jsonOption());
-    }
-
-    private static OptionSpec flag(String name, String description) {
-        return OptionSpec.builder(name).description(description).build();
-    }
-
-    private static boolean isOn(ParseResult parsed, String flag) {
-        return parsed.matchedOptionValue(flag, false);
+                .exitCodes("0 success, 1 refused, failed or different, 2 wrong option or file")
+                .with(FILE, SECRETS, MAX_REPLICAS, DRY_RUN, CHECK, FORCE, WAIT);
     }
 
     @Override
-    int execute(ParseResult parsed) throws IOException, InterruptedException {
-        int replicasMax = parsed.matchedOptionValue(MAX_REPLICAS, Integer.MAX_VALUE);
+    int execute(Arguments parsed) throws IOException, InterruptedException {
+        int replicasMax = parsed.valueOr(MAX_REPLICAS, Integer.MAX_VALUE);
         if (replicasMax < 1) {
             return fail(ExitCode.WRONG_USE, MAX_REPLICAS + " must be 1 or more");
         }
@@ -108,7 +90,7 @@ final class ApplyProgram extends ClientCommand {
         if (declared.isEmpty()) {
             return fail(ExitCode.WRONG_USE, "the files have no KafkaTopic, KafkaUser or KafkaGroup");
         }
-        Attempt last = isOn(parsed, WAIT) ? attemptPatiently(declared, parsed) : attempt(declared, parsed);
+        Attempt last = parsed.has(WAIT) ? attemptPatiently(declared, parsed) : attempt(declared, parsed);
         ApplyResult result = resultOf(last, parsed);
         output.text(result.lines());
         output.json(() -> result.json().putTexts("skipped", skipped));
@@ -117,10 +99,10 @@ final class ApplyProgram extends ClientCommand {
         return result.isSuccess() ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    private Declared read(ParseResult parsed, List<String> skipped) {
+    private Declared read(Arguments parsed, List<String> skipped) {
         try {
             ResourceFiles files = new ResourceFiles();
-            for (Path path : parsed.matchedOptionValue(FILE, List.<Path>of())) {
+            for (Path path : parsed.all(FILE)) {
                 switch (path.toString()) {
                     // An empty variable in a script must not stand for the current folder.
                     case "" -> throw new SettingsException("-f needs the name of a file or a folder");
@@ -128,18 +110,15 @@ final class ApplyProgram extends ClientCommand {
                     default -> files.add(path);
                 }
             }
-            return isOn(parsed, CHECK)
+            return parsed.has(CHECK)
                     ? files.readWithoutPasswords(skipped::add)
-                    : files.read(
-                            CommandLineModel.value(parsed, SECRETS, Path.class).stream()
-                                    .toList(),
-                            skipped::add);
+                    : files.read(parsed.value(SECRETS).stream().toList(), skipped::add);
         } catch (WrongDeclarationException e) {
             throw new SettingsException(e.getMessage());
         }
     }
 
-    private Attempt attemptPatiently(Declared declared, ParseResult parsed) throws IOException, InterruptedException {
+    private Attempt attemptPatiently(Declared declared, Arguments parsed) throws IOException, InterruptedException {
         Patience.Step<Attempt> step = () -> {
             Attempt attempt = attempt(declared, parsed);
             if (attempt.isWorthRepeating()) {
@@ -155,7 +134,7 @@ final class ApplyProgram extends ClientCommand {
         });
     }
 
-    private Attempt attempt(Declared declared, ParseResult parsed) throws IOException {
+    private Attempt attempt(Declared declared, Arguments parsed) throws IOException {
         try (CommandClient client = connect(parsed)) {
             Survey survey = new Survey(client);
             List<String> notes = new ArrayList<>();
@@ -164,7 +143,7 @@ final class ApplyProgram extends ClientCommand {
             List<Problem> problems = new ArrayList<>(plan.errors());
             Leftovers leftovers = survey.leftovers(declared, notes::add);
             notes.addAll(leftovers.ofDeclaredUsers());
-            if (isOn(parsed, CHECK)) {
+            if (parsed.has(CHECK)) {
                 problems.addAll(leftovers.ofFormerLogins());
                 problems.addAll(plan.mismatches());
                 notes.addAll(leftovers.ofSingleMechanisms(needed));
@@ -176,12 +155,12 @@ final class ApplyProgram extends ClientCommand {
             Map<Change, Problem> refused = Steps.check(client, plan.changes());
             problems.addAll(refused.values());
             adviceOnReplicas(client, refused.keySet()).ifPresent(notes::add);
-            if (!isOn(parsed, FORCE)) {
+            if (!parsed.has(FORCE)) {
                 plan.harms()
                         .forEach(harm ->
                                 problems.add(new Problem(harm.place(), harm.text() + "; this needs " + FORCE, false)));
             }
-            if (problems.isEmpty() && !isOn(parsed, DRY_RUN)) {
+            if (problems.isEmpty() && !parsed.has(DRY_RUN)) {
                 problems.addAll(Steps.make(client, plan.changes(), this::noteMade));
             }
             return new Attempt(plan.withNotes(notes), problems);
@@ -207,12 +186,12 @@ final class ApplyProgram extends ClientCommand {
         say(change.text());
     }
 
-    private ApplyResult resultOf(Attempt last, ParseResult parsed) {
+    private ApplyResult resultOf(Attempt last, Arguments parsed) {
         Plan plan = last.plan();
-        if (isOn(parsed, CHECK)) {
+        if (parsed.has(CHECK)) {
             return new ApplyResult(ApplyResult.Mode.CHECK, plan, plan.differences(), last.problems());
         }
-        return isOn(parsed, DRY_RUN)
+        return parsed.has(DRY_RUN)
                 ? new ApplyResult(ApplyResult.Mode.DRY_RUN, plan, plan.changes(), last.problems())
                 : new ApplyResult(ApplyResult.Mode.APPLY, plan, made, last.problems());
     }

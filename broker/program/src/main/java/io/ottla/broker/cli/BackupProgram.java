@@ -16,6 +16,8 @@ import io.ottla.broker.node.machine.ObjectStores;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.controller.configdef.BoundedPattern;
+import io.ottla.option.Arguments;
+import io.ottla.option.Usage;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.storage.object.ObjectStore;
@@ -31,17 +33,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 
 /** The commands {@code ottla backup create}, {@code list}, {@code validate}, {@code undelete} and {@code restore}. */
 final class BackupProgram extends ClientCommand {
     private final RandomGenerator random = new SecureRandom();
-
-    /** The word after {@code backup}, if it names a command. */
-    private String step = "";
 
     /** One run of a step. It returns its result for programs. */
     private interface Work {
@@ -54,8 +49,9 @@ final class BackupProgram extends ClientCommand {
 
     @Override
     int run(String... args) {
-        step = args.length > 1 ? args[1] : "";
-        if (step.equals("restore") && hasOption(args, "--config", "--environment", "--take-over")) {
+        if (args.length > 1
+                && args[1].equals("restore")
+                && hasOption(args, "--config", "--environment", "--take-over")) {
             return fail(
                     ExitCode.WRONG_USE,
                     "a backup is named by --path; for tiered storage, run 'ottla remote restore' with these options");
@@ -64,40 +60,23 @@ final class BackupProgram extends ClientCommand {
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec backup = CommandSpec.create();
-        backup.usageMessage()
-                .description(
-                        "Saves the topics of a running cluster in a folder or a bucket, and restores them at the same offsets.");
-        // A profile's options would be blamed for a missing step.
-        backup.parser().stopAtUnmatched(true).unmatchedArgumentsAllowed(true);
-        OptionSpec json = output.jsonOption();
-        return backup.addSubcommand("create", BackupOptions.create().addOption(json))
-                .addSubcommand("list", BackupOptions.list().addOption(json))
-                .addSubcommand("validate", BackupOptions.validate().addOption(json))
-                .addSubcommand("undelete", BackupOptions.undelete().addOption(json))
-                .addSubcommand("restore", BackupOptions.restore().addOption(json));
+    Usage usage(String name) {
+        return new Usage(
+                        "Saves the topics of a running cluster in a folder or a bucket, and restores them at the same offsets.")
+                .step("create", BackupOptions.create())
+                .step("list", BackupOptions.list())
+                .step("validate", BackupOptions.validate())
+                .step("undelete", BackupOptions.undelete())
+                .step("restore", BackupOptions.restore());
     }
 
     @Override
-    CommandSpec explained(CommandSpec backup) {
-        return backup.subcommands().containsKey(step)
-                ? backup.subcommands().get(step).getCommandSpec()
-                : backup;
-    }
-
-    @Override
-    int execute(ParseResult backup) throws InterruptedException {
-        if (!backup.hasSubcommand()) {
-            throw new ParameterException(
-                    backup.commandSpec().commandLine(), "begin with create, list, validate, undelete or restore");
-        }
-        ParseResult parsed = backup.subcommand();
+    int execute(Arguments parsed) throws InterruptedException {
         BackupPlace place = BackupOptions.place(parsed);
         Optional<BackupFolder> folder = place.store() instanceof StoreSettings.Folder named
                 ? Optional.of(new BackupFolder(named.root()))
                 : Optional.empty();
-        Work work = switch (parsed.commandSpec().name()) {
+        Work work = switch (parsed.step()) {
             case "create" -> {
                 place.checkOutsideDataFolders(RunId.PACKS);
                 folder.flatMap(BackupFolder::warning).ifPresent(this::say);
@@ -105,8 +84,7 @@ final class BackupProgram extends ClientCommand {
             }
             case "restore" -> store -> restore(store, parsed);
             case "undelete" -> store -> new RemovedPoints(store).bringBack();
-            case "validate" ->
-                store -> new Validation(store, parsed.matchedOptionValue(BackupOptions.DEEP, false)).run();
+            case "validate" -> store -> new Validation(store, parsed.has(BackupOptions.DEEP)).run();
             default -> store -> list(store, parsed);
         };
         try (ObjectStore objects =
@@ -114,7 +92,7 @@ final class BackupProgram extends ClientCommand {
                 ExecutorService background = Executors.newSingleThreadExecutor(
                         Thread.ofPlatform().name("backup-store").daemon().factory())) {
             Supplier<BackupStore> fresh = () -> new BackupStore(objects, place.prefix(), job(background));
-            return repeat(work, fresh, place, BackupOptions.number(parsed, BackupOptions.EVERY));
+            return repeat(work, fresh, place, parsed.value(BackupOptions.EVERY));
         }
     }
 
@@ -159,7 +137,7 @@ final class BackupProgram extends ClientCommand {
         return result.isPresent();
     }
 
-    private static JsonObject create(BackupStore store, ParseResult parsed) throws IOException, InterruptedException {
+    private static JsonObject create(BackupStore store, Arguments parsed) throws IOException, InterruptedException {
         try (CommandClient brokers = connect(parsed)) {
             return new Backup(brokers, store, BackupOptions.order(parsed), ReportedDelays::at)
                     .run()
@@ -167,14 +145,14 @@ final class BackupProgram extends ClientCommand {
         }
     }
 
-    private static JsonObject restore(BackupStore store, ParseResult parsed) throws IOException, InterruptedException {
+    private static JsonObject restore(BackupStore store, Arguments parsed) throws IOException, InterruptedException {
         try (CommandClient brokers = connect(parsed)) {
             return new Restore(brokers, store, BackupOptions.wish(parsed)).run().toJson();
         }
     }
 
-    private JsonObject list(BackupStore store, ParseResult parsed) throws IOException, InterruptedException {
-        Listing listing = Listing.of(store, BackupOptions.number(parsed, BackupOptions.MAX_AGE));
+    private JsonObject list(BackupStore store, Arguments parsed) throws IOException, InterruptedException {
+        Listing listing = Listing.of(store, parsed.value(BackupOptions.MAX_AGE));
         output.text(
                 listing.lines(),
                 List.of(

@@ -4,6 +4,9 @@ import io.ottla.broker.cli.certificate.AppleRules;
 import io.ottla.broker.cli.certificate.CertificateFolder;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.text.ShellWord;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -17,20 +20,27 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
 /**
  * The command {@code ottla certificates}: makes certificates for a trial of TLS, and prints how to use them. The
  * launcher sets the machine's name as a system property ({@code ottla.machine}).
  */
 final class CertificatesProgram extends Command {
-    private static final String HOST = "--host";
-    private static final String CLIENT = "--client";
-    private static final String DAYS = "--days";
-    private static final String OUTPUT = "--output";
-    private static final String REPLACE = "--replace";
+    private static final Option<List<String>> HOST = Option.text(
+                    "--host",
+                    "NAME",
+                    "A name or address by which clients reach the brokers, beside localhost and this machine's name. May be"
+                            + " given many times.")
+            .commaSeparated();
+    private static final Option<List<String>> CLIENT = Option.text(
+                    "--client", "NAME", "The name of a client; 'client' by default. May be given many times.")
+            .commaSeparated();
+    private static final Option<Integer> DAYS =
+            Option.integer("--days", "N", "The days for which the certificates are valid; 365 by default.");
+    private static final Option<Path> OUTPUT =
+            Option.path("--output", "DIR", "The folder for the files; ./certificates by default.");
+    private static final Option<Boolean> REPLACE =
+            Option.flag("--replace", "Replaces the files of an earlier run. All clients then need their new ones.");
 
     private static final int DAYS_DEFAULT = 365;
     private static final int DAYS_MAX = 36_500;
@@ -43,45 +53,15 @@ final class CertificatesProgram extends Command {
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec certificates = CommandSpec.create();
-        certificates
-                .usageMessage()
-                .description(
-                        "Makes a certificate authority, and certificates signed by it for brokers and clients, to try"
-                                + " TLS. Prints how to use them.")
-                .footer("%nExample:", "  ottla certificates --host kafka.example --client alice --client bob");
-        certificates.addOption(names(
-                HOST,
-                "A name or address by which clients reach the brokers, beside localhost and this machine's name. May be"
-                        + " given many times."));
-        certificates.addOption(names(CLIENT, "The name of a client; 'client' by default. May be given many times."));
-        certificates.addOption(option(DAYS, "N", Integer.class)
-                .description("The days for which the certificates are valid; 365 by default.")
-                .build());
-        certificates.addOption(option(OUTPUT, "DIR", Path.class)
-                .description("The folder for the files; ./certificates by default.")
-                .build());
-        certificates.addOption(OptionSpec.builder(REPLACE)
-                .description("Replaces the files of an earlier run. All clients then need their new ones.")
-                .build());
-        return certificates.addOption(output.jsonOption());
-    }
-
-    private static OptionSpec names(String option, String description) {
-        return option(option, "NAME", List.class)
-                .auxiliaryTypes(String.class)
-                .splitRegex(",")
-                .description(description)
-                .build();
-    }
-
-    private static OptionSpec.Builder option(String name, String label, Class<?> type) {
-        return OptionSpec.builder(name).paramLabel(label).type(type);
+    Usage usage(String name) {
+        return new Usage("Makes a certificate authority, and certificates signed by it for brokers and clients, to try"
+                        + " TLS. Prints how to use them.")
+                .footer("%nExample:", "  ottla certificates --host kafka.example --client alice --client bob")
+                .with(HOST, CLIENT, DAYS, OUTPUT, REPLACE);
     }
 
     @Override
-    int execute(ParseResult parsed) {
+    int execute(Arguments parsed) {
         try {
             make(parsed);
             return ExitCode.OK;
@@ -95,7 +75,7 @@ final class CertificatesProgram extends Command {
         }
     }
 
-    private void make(ParseResult parsed) throws IOException {
+    private void make(Arguments parsed) throws IOException {
         Set<String> hosts = new LinkedHashSet<>(List.of("localhost", "127.0.0.1", "::1"));
         Stream.of(machine).filter(CertificateFolder::isHost).forEach(hosts::add);
         hosts.addAll(names(parsed, HOST, CertificateFolder::isHost, "is not a host name or address"));
@@ -106,22 +86,22 @@ final class CertificatesProgram extends Command {
                 "cannot be a client; use letters, digits, '.', '_' and '-'");
         checkFiles(named);
         List<String> clients = named.isEmpty() ? List.of("client") : named;
-        int days = CommandLineModel.value(parsed, DAYS, Integer.class).orElse(DAYS_DEFAULT);
+        int days = parsed.value(DAYS).orElse(DAYS_DEFAULT);
         if (days < 1 || days > DAYS_MAX) {
             throw new SettingsException(DAYS + " " + days + " is not a number from 1 to " + DAYS_MAX);
         }
-        Path given = CommandLineModel.value(parsed, OUTPUT, Path.class).orElse(Path.of("certificates"));
+        Path given = parsed.value(OUTPUT).orElse(Path.of("certificates"));
         CertificateFolder folder = new CertificateFolder(given);
-        folder.make(List.copyOf(hosts), clients, AppleRules.lifetime(days), parsed.hasMatchedOption(REPLACE));
+        folder.make(List.copyOf(hosts), clients, AppleRules.lifetime(days), parsed.has(REPLACE));
         AppleRules.warning(days).ifPresent(this::complain);
         output.text(explanation(given, folder.brokerSettings(), hosts, clients));
         output.json(() -> toJson(given, hosts, clients));
     }
 
-    private static List<String> names(ParseResult parsed, String option, Predicate<String> isRight, String fault) {
-        List<?> given = CommandLineModel.value(parsed, option, List.class).orElse(List.of());
+    private static List<String> names(
+            Arguments parsed, Option<List<String>> option, Predicate<String> isRight, String fault) {
         List<String> names =
-                given.stream().map(name -> name.toString().strip()).distinct().toList();
+                parsed.all(option).stream().map(String::strip).distinct().toList();
         for (String name : names) {
             if (!isRight.test(name)) {
                 throw new SettingsException(option + " '" + name + "' " + fault);

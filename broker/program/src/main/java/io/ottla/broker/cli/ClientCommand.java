@@ -5,19 +5,29 @@ import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.peer.PeerAddress;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.TypeConversionException;
 
 /** The common parts of the commands that ask a running cluster. The launcher turns a profile into their options. */
 abstract class ClientCommand extends Command {
-    static final String SERVERS = "--bootstrap-server";
-    static final String COMMAND_CONFIG = "--command-config";
+    static final Option<List<Endpoint>> SERVERS = Option.of(
+                    "--bootstrap-server",
+                    "HOST:PORT",
+                    ClientCommand::server,
+                    "Brokers of the cluster, separated by commas. By default, those of the profile"
+                            + " in use, or else localhost:9092.")
+            .commaSeparated();
+    static final Option<Path> COMMAND_CONFIG =
+            Option.path("--command-config", "FILE", "A client's settings for TLS and the login, as for Kafka's tools.");
+
+    /** The launcher takes this option off the command line. It gets here only from a file of arguments. */
+    private static final Option<String> PROFILE = Option.of(
+            "--profile", "NAME", ClientCommand::refuseProfile, "Takes the address and the login from this profile.");
 
     private static final List<Endpoint> DEFAULT_SERVERS = List.of(new Endpoint("localhost", 9092));
 
@@ -25,58 +35,42 @@ abstract class ClientCommand extends Command {
         super(out, err);
     }
 
-    static void addOptions(CommandSpec command) {
-        command.usageMessage().abbreviateSynopsis(true);
-        command.addOption(serversOption("Brokers of the cluster, separated by commas. By default, those of the profile"
-                + " in use, or else localhost:9092."));
-        command.addOption(settingsOption("A client's settings for TLS and the login, as for Kafka's tools."));
-        // The launcher takes this option off the command line. It gets here only from a file of arguments.
-        command.addOption(
-                CommandLineModel.option("--profile", "NAME", "Takes the address and the login from this profile.")
-                        .type(String.class)
-                        .converters(name -> {
-                            throw new TypeConversionException("it works only on the command line itself");
-                        })
-                        .build());
+    /** Returns a usage with the options that lead to a cluster, and with the usual exit codes. */
+    static Usage client(String... description) {
+        return new Usage(description)
+                .exitCodes("0 success, 1 refused or failed, 2 wrong option or setting")
+                .layout(help -> help.abbreviateSynopsis(true))
+                .with(SERVERS, COMMAND_CONFIG, PROFILE);
     }
 
-    static OptionSpec serversOption(String description) {
-        return CommandLineModel.option(SERVERS, "HOST:PORT", description)
-                .type(List.class)
-                .auxiliaryTypes(Endpoint.class)
-                .splitRegex(",")
-                .converters(text -> CommandLineModel.endpoint(text.strip().replaceFirst("^\\w+://", "")))
-                .build();
+    private static Endpoint server(String text) {
+        return CommandLineModel.endpoint(text.strip().replaceFirst("^\\w+://", ""));
     }
 
-    static OptionSpec settingsOption(String description) {
-        return CommandLineModel.option(COMMAND_CONFIG, "FILE", description)
-                .type(Path.class)
-                .build();
+    private static String refuseProfile(String name) {
+        throw new IllegalArgumentException("it works only on the command line itself");
     }
 
-    static ClientSecurity security(ParseResult parsed) {
-        return CommandLineModel.value(parsed, COMMAND_CONFIG, Path.class)
-                .map(ClientSecurity::read)
-                .orElse(ClientSecurity.NONE);
+    static ClientSecurity security(Arguments parsed) {
+        return parsed.value(COMMAND_CONFIG).map(ClientSecurity::read).orElse(ClientSecurity.NONE);
     }
 
-    static List<PeerAddress> addresses(ParseResult parsed) {
-        List<Endpoint> servers = parsed.matchedOptionValue(SERVERS, DEFAULT_SERVERS);
+    static List<PeerAddress> addresses(Arguments parsed) {
+        List<Endpoint> servers = parsed.valueOr(SERVERS, DEFAULT_SERVERS);
         return servers.stream()
                 .map(each -> new PeerAddress(each.host(), each.port()))
                 .toList();
     }
 
     /** The arguments that lead an advised command to this cluster. A command with an address ignores the profile. */
-    static List<String> connection(ParseResult parsed) {
+    static List<String> connection(Arguments parsed) {
         String servers = addresses(parsed).stream().map(PeerAddress::toString).collect(Collectors.joining(","));
-        return CommandLineModel.value(parsed, COMMAND_CONFIG, Path.class)
-                .map(file -> List.of(SERVERS, servers, COMMAND_CONFIG, file.toString()))
-                .orElse(List.of(SERVERS, servers));
+        return parsed.value(COMMAND_CONFIG)
+                .map(file -> List.of(SERVERS.toString(), servers, COMMAND_CONFIG.toString(), file.toString()))
+                .orElse(List.of(SERVERS.toString(), servers));
     }
 
-    static CommandClient connect(ParseResult parsed) {
+    static CommandClient connect(Arguments parsed) {
         return new CommandClient(new Connector(security(parsed)), addresses(parsed));
     }
 

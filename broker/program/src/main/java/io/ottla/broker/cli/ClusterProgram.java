@@ -8,6 +8,9 @@ import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.config.TestListener;
 import io.ottla.broker.node.machine.Modules;
 import io.ottla.controller.decide.Ids;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.storage.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -25,21 +28,46 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
 /**
  * The command {@code ottla cluster}. It starts several nodes on this machine, and stops them at Ctrl-C. It starts each
  * node by the script {@code bin/ottla}. The system property {@code ottla.launcher} has the path of this script.
  */
 final class ClusterProgram extends Command {
-    private static final int NODES = 3;
+    private static final int USUAL_NODES = 3;
     private static final int NODES_WITH_A_SPARE = 3;
-    private static final int PORT = 9092;
-    private static final String SECURE = "--secure";
-    private static final String TEST = "--test";
+    private static final int USUAL_PORT = 9092;
     private static final int PORT_MAX = 65_535;
+
+    private static final Option<Integer> NODES =
+            Option.integer("--nodes", "N", "The number of nodes, from 1 to 9; 3 by default.");
+    private static final Option<Integer> PORT = Option.integer(
+            "--port",
+            "PORT",
+            "The port of the first node. The other nodes take the next ports, and the controllers those after"
+                    + " them. By default, the first free ones from 9092 on.");
+    private static final Option<Path> DATA =
+            Option.path("--data", "DIR", "The folder for settings, logs and data; ./cluster by default.");
+    private static final Option<Integer> METRICS = Option.integer(
+            "--metrics",
+            "PORT",
+            "Serves the metrics of the first node at this port, and those of the others at the ports after it.");
+    private static final Option<Integer> CONSOLE = ConsoleOption.of(
+            "Serves a console at each node, from port 9405 or from this port on. Does not work with --secure.");
+    private static final Option<Integer> SCHEMAS = SchemasOption.of(
+            "Serves a schema registry at each node, from port 8081 or from this port on. Does not work with --secure.");
+    private static final Option<Integer> TEST = Option.integer(
+            "--test",
+            "PORT",
+            "Serves the control for tests at this port, without any login. All nodes then run in this process.");
+    private static final Option<Boolean> SECURE = Option.flag(
+            "--secure",
+            "Uses TLS for all connections, and lets in only clients with a certificate. Makes the"
+                    + " certificates at the first start, and tells where the settings for clients are.");
+    private static final Option<Boolean> REPLACE_LOST = Option.flag(
+            LocalCluster.REPLACE_LOST,
+            "Gives a new log directory to each node that has lost its own, and fills it from the other"
+                    + " nodes. One node must still have its data.");
 
     private final Path launcher;
     private final InputStream in;
@@ -60,67 +88,23 @@ final class ClusterProgram extends Command {
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec cluster = CommandSpec.create();
-        cluster.usageMessage()
-                .description(
-                        "Starts a cluster of several nodes on this machine, each in a process of its own, and runs it"
-                                + " until Ctrl-C.")
-                .footer("%nExample:", "  ottla cluster --nodes 3 --port 19092 --data /tmp/trial");
-        cluster.addOption(option("--nodes", "N", Integer.class, "The number of nodes, from 1 to 9; 3 by default."));
-        cluster.addOption(option(
-                "--port",
-                "PORT",
-                Integer.class,
-                "The port of the first node. The other nodes take the next ports, and the controllers those after"
-                        + " them. By default, the first free ones from 9092 on."));
-        cluster.addOption(
-                option("--data", "DIR", Path.class, "The folder for settings, logs and data; ./cluster by default."));
-        cluster.addOption(option(
-                "--metrics",
-                "PORT",
-                Integer.class,
-                "Serves the metrics of the first node at this port, and those of the others at the ports after it."));
-        cluster.addOption(ConsoleOption.spec("Serves a console at each node, from port 9405 or from this port on."
-                + " Does not work with --secure."));
-        cluster.addOption(ConsoleOption.writesSpec());
-        cluster.addOption(
-                SchemasOption.spec("Serves a schema registry at each node, from port 8081 or from this port on."
-                        + " Does not work with --secure."));
-        cluster.addOption(option(
-                TEST,
-                "PORT",
-                Integer.class,
-                "Serves the control for tests at this port, without any login. All nodes then run in this process."));
-        cluster.addOption(OptionSpec.builder(SECURE)
-                .description("Uses TLS for all connections, and lets in only clients with a certificate. Makes the"
-                        + " certificates at the first start, and tells where the settings for clients are.")
-                .build());
-        cluster.addOption(OptionSpec.builder(LocalCluster.REPLACE_LOST)
-                .description("Gives a new log directory to each node that has lost its own, and fills it from the other"
-                        + " nodes. One node must still have its data.")
-                .build());
-        return cluster.addOption(output.jsonOption());
-    }
-
-    private static OptionSpec option(String name, String label, Class<?> type, String description) {
-        return OptionSpec.builder(name)
-                .paramLabel(label)
-                .type(type)
-                .description(description)
-                .build();
+    Usage usage(String name) {
+        return new Usage(
+                        "Starts a cluster of several nodes on this machine, each in a process of its own, and runs it until Ctrl-C.")
+                .footer("%nExample:", "  ottla cluster --nodes 3 --port 19092 --data /tmp/trial")
+                .with(NODES, PORT, DATA, METRICS, CONSOLE, ConsoleOption.writes(), SCHEMAS, TEST, SECURE, REPLACE_LOST);
     }
 
     /** Runs the cluster until the process gets a signal. Returns an exit code only if the cluster does not start. */
     @Override
-    int execute(ParseResult parsed) throws InterruptedException {
+    int execute(Arguments parsed) throws InterruptedException {
         try {
             LocalCluster cluster = cluster(parsed);
-            if (parsed.hasMatchedOption(ConsoleOption.WRITES)) {
+            if (parsed.has(ConsoleOption.writes())) {
                 cluster.allowChanges();
             }
-            boolean replacesLost = parsed.hasMatchedOption(LocalCluster.REPLACE_LOST);
-            Optional<Integer> testPort = CommandLineModel.value(parsed, TEST, Integer.class);
+            boolean replacesLost = parsed.has(REPLACE_LOST);
+            Optional<Integer> testPort = parsed.value(TEST);
             return testPort.isPresent()
                     ? serveTests(cluster, replacesLost, testPort.get())
                     : serve(cluster, replacesLost);
@@ -129,33 +113,31 @@ final class ClusterProgram extends Command {
         }
     }
 
-    private LocalCluster cluster(ParseResult parsed) {
-        int count = CommandLineModel.value(parsed, "--nodes", Integer.class).orElse(NODES);
+    private LocalCluster cluster(Arguments parsed) {
+        int count = parsed.value(NODES).orElse(USUAL_NODES);
         if (count < 1 || count > LocalCluster.NODES_MAX) {
             throw new SettingsException("--nodes " + count + " is not a number from 1 to " + LocalCluster.NODES_MAX);
         }
-        Optional<Integer> given = CommandLineModel.value(parsed, "--port", Integer.class);
-        avoidedPort = given.isPresent() ? OptionalInt.empty() : LocalCluster.takenPort(PORT, 2 * count);
-        int port = avoidedPort.isPresent() ? LocalCluster.freePorts(PORT, count) : given.orElse(PORT);
+        Optional<Integer> given = parsed.value(PORT);
+        avoidedPort = given.isPresent() ? OptionalInt.empty() : LocalCluster.takenPort(USUAL_PORT, 2 * count);
+        int port = avoidedPort.isPresent() ? LocalCluster.freePorts(USUAL_PORT, count) : given.orElse(USUAL_PORT);
         LocalCluster.checkPorts("--port", port, 2 * count);
-        Path folder = CommandLineModel.value(parsed, "--data", Path.class).orElse(Path.of("cluster"));
+        Path folder = parsed.value(DATA).orElse(Path.of("cluster"));
         Map<String, Integer> firstPorts = new TreeMap<>();
-        CommandLineModel.value(parsed, "--metrics", Integer.class)
-                .ifPresent(first -> firstPorts.put(LocalCluster.METRICS, first));
-        CommandLineModel.value(parsed, ConsoleOption.NAME, Integer.class)
-                .ifPresent(first -> firstPorts.put(LocalCluster.CONSOLE, first));
-        boolean isSecure = parsed.hasMatchedOption(SECURE);
-        for (String option : List.of(ConsoleOption.NAME, SchemasOption.NAME)) {
-            if (isSecure && parsed.hasMatchedOption(option)) {
+        parsed.value(METRICS).ifPresent(first -> firstPorts.put(LocalCluster.METRICS, first));
+        parsed.value(CONSOLE).ifPresent(first -> firstPorts.put(LocalCluster.CONSOLE, first));
+        boolean isSecure = parsed.has(SECURE);
+        for (Option<Integer> option : List.of(CONSOLE, SCHEMAS)) {
+            if (isSecure && parsed.has(option)) {
                 throw new SettingsException(option + " does not work with " + SECURE
                         + ", whose clients need a certificate; use one of the two options");
             }
         }
-        CommandLineModel.value(parsed, SchemasOption.NAME, Integer.class).ifPresent(first -> {
+        parsed.value(SCHEMAS).ifPresent(first -> {
             LocalCluster.checkPorts(SchemasOption.NAME, first, count);
             firstPorts.put(SchemasOption.KEY, first);
         });
-        if (isSecure && parsed.hasMatchedOption(TEST)) {
+        if (isSecure && parsed.has(TEST)) {
             throw new SettingsException(TEST + " would let in clients without the certificates of " + SECURE
                     + "; use one of the two options");
         }

@@ -1,16 +1,19 @@
 package io.ottla.broker.cli;
 
 import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.text.Typos;
+import io.ottla.option.Arguments;
+import io.ottla.option.Usage;
 import io.ottla.terminal.Colour;
 import io.ottla.terminal.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 
 /**
  * The frame of a command. It parses the arguments, prints help and errors, and chooses the exit code. A subclass gives
@@ -27,18 +30,20 @@ abstract class Command {
         this.output = new Output(out, err);
     }
 
-    /** Returns the description and the options of the command with this name. The frame adds {@code --help}. */
-    abstract CommandSpec spec(String name);
+    /** Returns the help and the options of the command with this name. The frame adds {@code --help} and {@code --json}. */
+    abstract Usage usage(String name);
 
     /**
-     * Does the work, and returns the exit code. A {@link ParameterException} or a {@link SettingsException} ends the
+     * Does the work, and returns the exit code. An {@link Arguments#wrongUse} or a {@link SettingsException} ends the
      * command as a wrong use, and an {@link IOException} as a failure.
+     *
+     * @param parsed for a command with steps, the arguments of the chosen step
      */
-    abstract int execute(ParseResult parsed) throws IOException, InterruptedException;
+    abstract int execute(Arguments parsed) throws IOException, InterruptedException;
 
-    /** Returns the command whose help the user gets. */
-    CommandSpec explained(CommandSpec command) {
-        return command;
+    /** Returns the usage whose help the user gets, by the word after the command's name. */
+    Usage explained(Usage command, String word) {
+        return command.steps().getOrDefault(word, command);
     }
 
     /** True if one of these options is among arguments that are not parsed yet. */
@@ -48,19 +53,31 @@ abstract class Command {
 
     /** Returns the exit code. The first argument is the command's name, which may have several words. */
     int run(String... args) {
-        CommandSpec command = spec(args[0]).addOption(CommandLineModel.helpOption());
-        CommandLine parser = new CommandLine(CommandSpec.create().name("ottla").addSubcommand(args[0], command));
-        parser.setExpandAtFiles(command.parser().expandAtFiles());
+        Usage command = usage(args[0]).withHelp();
+        command.steps().values().forEach(step -> step.withHelp().with(Output.JSON_OPTION));
+        if (command.steps().isEmpty()) {
+            command.with(Output.JSON_OPTION);
+        }
+        String word = args.length > 1 ? args[1] : "";
+        CommandSpec explained = explained(command, word).spec();
+        CommandLine parser = new CommandLine(CommandSpec.create().name("ottla").addSubcommand(args[0], command.spec()));
+        parser.setExpandAtFiles(command.spec().parser().expandAtFiles());
         try {
-            ParseResult parsed = parser.parseArgs(args);
-            if (parsed.asCommandLineList().stream().anyMatch(CommandLine::isUsageHelpRequested)) {
-                out.print(explained(command).commandLine().getUsageMessage());
+            List<CommandLine> named = parser.parseArgs(args).asCommandLineList();
+            if (named.stream().anyMatch(CommandLine::isUsageHelpRequested)) {
+                out.print(explained.commandLine().getUsageMessage());
                 return ExitCode.OK;
             }
-            return execute(parsed.subcommand());
+            Arguments parsed = new Arguments(named.getLast().getParseResult());
+            if (!named.getLast().getSubcommands().isEmpty()) {
+                throw parsed.wrongUse(missingStep(command.steps().keySet(), word));
+            }
+            output.useJson(parsed.has(Output.JSON_OPTION));
+            return execute(parsed);
         } catch (ParameterException e) {
-            String name = explained(command).qualifiedName();
-            return fail(ExitCode.WRONG_USE, CommandLineModel.reason(e) + "; see '" + name + " --help'");
+            return fail(
+                    ExitCode.WRONG_USE,
+                    CommandLineModel.reason(e) + "; see '" + explained.qualifiedName() + " --help'");
         } catch (SettingsException e) {
             return fail(ExitCode.WRONG_USE, e.getMessage());
         } catch (IOException e) {
@@ -71,6 +88,11 @@ abstract class Command {
         } finally {
             output.clearBar();
         }
+    }
+
+    private static String missingStep(Set<String> steps, String word) {
+        return "begin with " + String.join(", ", steps).replaceFirst(", (\\S+)$", " or $1")
+                + (word.startsWith("-") ? "" : Typos.suggestion(word, steps.stream()));
     }
 
     /** Prints the message, and returns the exit code. */

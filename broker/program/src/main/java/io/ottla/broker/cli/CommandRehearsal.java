@@ -49,7 +49,7 @@ public final class CommandRehearsal {
                     .substring(READY.length());
             Path settings = new CertificateFolder(folder).clientSettings(CLIENT);
             List<String> options =
-                    List.of(ClientCommand.SERVERS, address, ClientCommand.COMMAND_CONFIG, settings.toString());
+                    List.of(ClientCommand.SERVERS + "=" + address, ClientCommand.COMMAND_CONFIG + "=" + settings);
             boolean areAnswered = true;
             for (List<String> command : COMMANDS) {
                 String[] words =

@@ -1,7 +1,7 @@
 package io.ottla.broker.cli;
 
+import io.ottla.option.Option;
 import java.util.Map;
-import picocli.CommandLine.Model.OptionSpec;
 
 /** The options {@code --console} and {@code --console-writes}. In a start, they give way to the keys of {@code --set}. */
 final class ConsoleOption {
@@ -11,18 +11,12 @@ final class ConsoleOption {
 
     private ConsoleOption() {}
 
-    static OptionSpec spec(String description) {
-        return CommandLineModel.option(NAME, "PORT", description)
-                .type(Integer.class)
-                .arity("0..1")
-                .fallbackValue(Integer.toString(USUAL_PORT))
-                .build();
+    static Option<Integer> of(String description) {
+        return Option.integer(NAME, "PORT", description).alone(USUAL_PORT);
     }
 
-    static OptionSpec writesSpec() {
-        return OptionSpec.builder(WRITES)
-                .description("With --console: lets its users change topics, settings, offsets and schemas.")
-                .build();
+    static Option<Boolean> writes() {
+        return Option.flag(WRITES, "With --console: lets its users change topics, settings, offsets and schemas.");
     }
 
     static void addTo(Map<String, String> set, int port) {

@@ -3,47 +3,40 @@ package io.ottla.broker.cli;
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.provision.Survey;
 import io.ottla.broker.provision.format.Export;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla export}: prints a cluster's state in the format of {@code ottla apply}. */
 final class ExportProgram extends ClientCommand {
-    private static final String ONLY_TOPICS = "--only-topics";
+    private static final Option<Boolean> ONLY_TOPICS =
+            Option.flag("--only-topics", "Prints only topics, which needs no right on the cluster.");
 
     ExportProgram(PrintStream out, PrintStream err) {
         super(out, err);
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec export = CommandSpec.create();
-        export.usageMessage()
-                .description(
+    Usage usage(String name) {
+        return client(
                         "Prints topics, ACLs, quotas and the settings of groups for 'ottla apply'.",
                         "Prints no passwords, and changes nothing. It also works on Kafka.")
-                .footer("%nExit codes: 0 success, 1 failed or incomplete, 2 wrong option or setting.");
-        addOptions(export);
-        export.addOption(OptionSpec.builder(ONLY_TOPICS)
-                .description("Prints only topics, which needs no right on the cluster.")
-                .build());
-        return export.addOption(output.jsonOption());
+                .exitCodes("0 success, 1 failed or incomplete, 2 wrong option or setting")
+                .with(ONLY_TOPICS);
     }
 
     @Override
-    int execute(ParseResult parsed) throws IOException {
+    int execute(Arguments parsed) throws IOException {
         Export export;
         List<String> hidden = new ArrayList<>();
         try (CommandClient client = connect(parsed)) {
             Survey survey = new Survey(client);
-            export = parsed.matchedOptionValue(ONLY_TOPICS, false)
-                    ? survey.exportTopics(hidden::add)
-                    : survey.exportAll(hidden::add);
+            export = parsed.has(ONLY_TOPICS) ? survey.exportTopics(hidden::add) : survey.exportAll(hidden::add);
         }
         output.text(export.lines());
         output.json(() -> new JsonObject()

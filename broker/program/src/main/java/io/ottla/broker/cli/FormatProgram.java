@@ -4,6 +4,8 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.ottla.broker.node.format.FolderFormat;
 import io.ottla.controller.decide.Ids;
+import io.ottla.option.Arguments;
+import io.ottla.option.Usage;
 import io.ottla.storage.dirs.DataFolderException;
 import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.json.JsonObject;
@@ -13,8 +15,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import org.slf4j.LoggerFactory;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The commands {@code ottla format} and {@code ottla random-uuid}. */
 final class FormatProgram extends Command {
@@ -35,22 +35,17 @@ final class FormatProgram extends Command {
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec command = name.equals(RANDOM_UUID) ? randomUuid() : FormatCommandLine.spec();
+    Usage usage(String name) {
+        Usage command = name.equals(RANDOM_UUID)
+                ? new Usage("Prints a new random id, for a cluster or a log directory.")
+                : FormatCommandLine.usage();
         // Kafka's tool takes the beginning of an option's name, and the last value of a repeated option.
-        command.parser().abbreviatedOptionsAllowed(true).overwrittenOptionsAllowed(true);
-        return command.addOption(output.jsonOption());
-    }
-
-    private static CommandSpec randomUuid() {
-        CommandSpec randomUuid = CommandSpec.create();
-        randomUuid.usageMessage().description("Prints a new random id, for a cluster or a log directory.");
-        return randomUuid;
+        return command.parser(parser -> parser.abbreviatedOptionsAllowed(true).overwrittenOptionsAllowed(true));
     }
 
     @Override
-    int execute(ParseResult parsed) {
-        if (parsed.commandSpec().name().equals(RANDOM_UUID)) {
+    int execute(Arguments parsed) {
+        if (parsed.step().equals(RANDOM_UUID)) {
             String id = Ids.random(random).toString();
             output.text(List.of(id));
             output.json(() -> new JsonObject().put("id", id));

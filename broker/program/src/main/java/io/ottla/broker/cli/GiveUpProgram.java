@@ -8,6 +8,9 @@ import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.storage.log.OffsetRange;
@@ -20,15 +23,16 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.TypeConversionException;
 
 /** The command {@code ottla give-up}: names the records of a partition that no running replica has, and gives up one range of them. */
 final class GiveUpProgram extends ClientCommand {
-    private static final String TOPIC = "--topic";
-    private static final String PARTITION = "--partition";
-    private static final String OFFSETS = "--offsets";
+    private static final Option<String> TOPIC = Option.text("--topic", "NAME", "The topic.");
+    private static final Option<Integer> PARTITION = Option.integer("--partition", "NUMBER", "The partition.");
+    private static final Option<OffsetRange> OFFSETS = Option.of(
+            "--offsets",
+            "FIRST-LAST",
+            GiveUpProgram::range,
+            "Gives up the records in this range that no running replica has.");
     private static final Pattern RANGE = Pattern.compile("(\\d{1,18})(?:-(\\d{1,18}))?");
 
     /** A broker that has just failed counts as running for some seconds. */
@@ -45,30 +49,11 @@ final class GiveUpProgram extends ClientCommand {
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec command = CommandSpec.create();
-        command.usageMessage()
-                .description(
+    Usage usage(String name) {
+        return client(
                         "Names the damaged records of a partition that no running replica has. Changes nothing without --offsets.",
                         "Needs the right Alter on the cluster.")
-                .footer("%nExit codes: 0 success, 1 refused or failed, 2 wrong option or setting.");
-        addOptions(command);
-        return command.addOption(output.jsonOption())
-                .addOption(CommandLineModel.option(TOPIC, "NAME", "The topic.")
-                        .type(String.class)
-                        .required(true)
-                        .build())
-                .addOption(CommandLineModel.option(PARTITION, "NUMBER", "The partition.")
-                        .type(Integer.class)
-                        .required(true)
-                        .build())
-                .addOption(CommandLineModel.option(
-                                OFFSETS,
-                                "FIRST-LAST",
-                                "Gives up the records in this range that no running replica has.")
-                        .type(OffsetRange.class)
-                        .converters(GiveUpProgram::range)
-                        .build());
+                .with(TOPIC.required(), PARTITION.required(), OFFSETS);
     }
 
     private static OffsetRange range(String text) {
@@ -80,15 +65,13 @@ final class GiveUpProgram extends ClientCommand {
                 return new OffsetRange(firstOffset, lastOffset + 1);
             }
         }
-        throw new TypeConversionException("'" + text + "' is no range such as 120-139");
+        throw new IllegalArgumentException("'" + text + "' is no range such as 120-139");
     }
 
     @Override
-    int execute(ParseResult parsed) throws IOException, InterruptedException {
-        TopicPartition partition = new TopicPartition(
-                CommandLineModel.value(parsed, TOPIC, String.class).orElseThrow(),
-                CommandLineModel.value(parsed, PARTITION, Integer.class).orElseThrow());
-        Optional<OffsetRange> offsets = CommandLineModel.value(parsed, OFFSETS, OffsetRange.class);
+    int execute(Arguments parsed) throws IOException, InterruptedException {
+        TopicPartition partition = new TopicPartition(parsed.get(TOPIC), parsed.get(PARTITION));
+        Optional<OffsetRange> offsets = parsed.value(OFFSETS);
         try (CommandClient client = connect(parsed)) {
             HoleReport report = ask(client, partition, List.of());
             describe(partition, report);

@@ -6,6 +6,9 @@ import io.ottla.broker.observe.hot.HotFinder;
 import io.ottla.broker.observe.hot.HotJson;
 import io.ottla.broker.observe.hot.HotReport;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.terminal.Colour;
 import io.ottla.terminal.Highlight;
 import io.ottla.wire.api.ErrorCode;
@@ -15,34 +18,25 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla hot}: names the hot partitions, with their keys and clients. */
 final class HotProgram extends ClientCommand {
-    private static final String TOPIC = "--topic";
+    private static final Option<String> TOPIC = Option.text("--topic", "NAME", "Looks only at this topic.");
 
     HotProgram(PrintStream out, PrintStream err) {
         super(out, err);
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec hot = CommandSpec.create();
-        hot.usageMessage()
-                .description(
+    Usage usage(String name) {
+        return client(
                         "Names the hot partitions, their keys and clients, and what helps.",
                         "Takes about 5 s, and changes nothing. On Kafka, it names no clients.")
-                .footer("%nExit codes: 0 success, 1 refused or failed, 2 wrong option or setting.");
-        addOptions(hot);
-        hot.addOption(output.jsonOption());
-        return hot.addOption(CommandLineModel.option(TOPIC, "NAME", "Looks only at this topic.")
-                .type(String.class)
-                .build());
+                .with(TOPIC);
     }
 
-    private static HotReport find(ParseResult parsed) throws IOException, InterruptedException {
-        Optional<String> topic = CommandLineModel.value(parsed, TOPIC, String.class);
+    private static HotReport find(Arguments parsed) throws IOException, InterruptedException {
+        Optional<String> topic = parsed.value(TOPIC);
         Connector connector = new Connector(security(parsed), HotFinder.ANSWER_TIMEOUT_MS);
         try (var client = new CommandClient(connector, addresses(parsed))) {
             MetadataResponse cluster =
@@ -64,7 +58,7 @@ final class HotProgram extends ClientCommand {
     }
 
     @Override
-    int execute(ParseResult parsed) throws IOException, InterruptedException {
+    int execute(Arguments parsed) throws IOException, InterruptedException {
         HotReport report = find(parsed);
         if (report.topics().isEmpty() && !report.notes().isEmpty()) {
             return fail(

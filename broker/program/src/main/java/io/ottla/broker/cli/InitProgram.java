@@ -15,6 +15,9 @@ import io.ottla.broker.net.tls.CoveredHosts;
 import io.ottla.broker.text.FileText;
 import io.ottla.controller.configdef.Secret;
 import io.ottla.controller.decide.Ids;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.storage.disk.RefusalReason;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -28,29 +31,41 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla init}: writes the files of a secured cluster, adds hosts, and renews certificates. */
 final class InitProgram extends Command {
-    private static final String HOSTS = "--hosts";
-    private static final String RACKS = "--racks";
-    private static final String OUT = "--out";
-    private static final String ADD = "--add";
-    private static final String RENEW = "--renew";
-    private static final String CERTIFICATES = "--certificates";
-    private static final String PASSWORD_FILE = "--password-file";
-    private static final String DAYS = "--days";
-    private static final String PORT = "--port";
-    private static final String NAME = "--name";
-    private static final String SERVICE_USER = "--service-user";
-    private static final String SERVICE_DIR = "--service-dir";
-    private static final String SERVICE_LAUNCHER = "--service-launcher";
+    private static final Option<List<String>> HOSTS = Option.text(
+                    "--hosts", "HOST", "The names or addresses by which clients and nodes reach the hosts.")
+            .commaSeparated();
+    private static final Option<List<String>> RACKS = Option.text(
+                    "--racks", "NAME", "The rack or zone of each host, in the order of --hosts or --add.")
+            .commaSeparated();
+    private static final Option<Path> OUT = Option.path("--out", "DIR", "The folder of the cluster's files.");
+    private static final Option<List<String>> ADD = Option.text(
+                    "--add", "HOST", "Writes the folders of further brokers.")
+            .commaSeparated();
+    private static final Option<Boolean> RENEW =
+            Option.flag("--renew", "Renews the certificates of all hosts, or of those in --hosts.");
+    private static final Option<List<Path>> CERTIFICATES = Option.path(
+                    "--certificates", "FILE", "Files or folders with your own keys and certificates, up to the root.")
+            .severalWords();
+    private static final Option<Path> PASSWORD_FILE =
+            Option.path("--password-file", "FILE", "Has the password of those keys.");
+    private static final Option<Integer> DAYS =
+            Option.integer("--days", "N", "The days for which certificates are valid; 365 by default.");
+    private static final Option<Integer> PORT =
+            Option.integer("--port", "PORT", "The port for clients; 9092 by default. Nodes use the next two.");
+    private static final Option<String> NAME =
+            Option.text("--name", "NAME", "The name of the profile; that of the folder by default.");
+    private static final Option<String> SERVICE_USER =
+            Option.text("--service-user", "NAME", "The user of the systemd units; your own by default.");
+    private static final Option<String> SERVICE_DIR =
+            Option.text("--service-dir", "DIR", "The node's directory on each host; /home/USER/ottla by default.");
+    private static final Option<String> SERVICE_LAUNCHER = Option.text(
+            "--service-launcher", "FILE", "The path of bin/ottla on each host; as on this machine by default.");
 
     /** Each option, followed by those that make no sense with it. */
-    private static final List<List<String>> EXCLUSIONS = List.of(
+    private static final List<List<Option<?>>> EXCLUSIONS = List.of(
             List.of(ADD, HOSTS, RENEW, PORT, NAME),
             List.of(RENEW, PORT, NAME, RACKS, SERVICE_USER, SERVICE_DIR, SERVICE_LAUNCHER),
             List.of(CERTIFICATES, DAYS));
@@ -69,86 +84,31 @@ final class InitProgram extends Command {
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec init = CommandSpec.create();
-        init.usageMessage()
-                .abbreviateSynopsis(true)
-                .description("Writes a folder for each host of a cluster with TLS, logins and ACLs, a profile for its"
+    Usage usage(String name) {
+        return new Usage("Writes a folder for each host of a cluster with TLS, logins and ACLs, a profile for its"
                         + " administrator, and a first file for 'ottla apply'. It contacts no host.")
+                .layout(help -> help.abbreviateSynopsis(true))
                 .footer(
                         "%nExamples:",
                         "  ottla init --hosts one,two,three --out prod",
                         "  ottla init --hosts one,two,three --racks a,b,c --out prod",
                         "  ottla init --add four --out prod",
-                        "  ottla init --renew --out prod");
-        Stream.of(
-                        hostsOption(HOSTS, "The names or addresses by which clients and nodes reach the hosts."),
-                        CommandLineModel.option(OUT, "DIR", "The folder of the cluster's files.")
-                                .type(Path.class)
-                                .required(true),
-                        hostsOption(ADD, "Writes the folders of further brokers."),
-                        CommandLineModel.option(
-                                        RACKS,
-                                        "NAME",
-                                        "The rack or zone of each host, in the order of --hosts or --add.")
-                                .type(List.class)
-                                .auxiliaryTypes(String.class)
-                                .splitRegex(","),
-                        OptionSpec.builder(RENEW)
-                                .description("Renews the certificates of all hosts, or of those in --hosts."),
-                        CommandLineModel.option(
-                                        CERTIFICATES,
-                                        "FILE",
-                                        "Files or folders with your own keys and certificates, up to the root.")
-                                .type(List.class)
-                                .auxiliaryTypes(Path.class)
-                                .arity("1..*"),
-                        CommandLineModel.option(PASSWORD_FILE, "FILE", "Has the password of those keys.")
-                                .type(Path.class),
-                        CommandLineModel.option(DAYS, "N", "The days for which certificates are valid; 365 by default.")
-                                .type(Integer.class),
-                        CommandLineModel.option(
-                                        PORT, "PORT", "The port for clients; 9092 by default. Nodes use the next two.")
-                                .type(Integer.class),
-                        CommandLineModel.option(NAME, "NAME", "The name of the profile; that of the folder by default.")
-                                .type(String.class))
-                .forEach(option -> init.addOption(option.build()));
-        serviceOptions()
-                .forEach(option -> init.addOption(option.type(String.class).build()));
-        return init.addOption(output.jsonOption());
+                        "  ottla init --renew --out prod")
+                .with(HOSTS, RACKS, OUT.required(), ADD, RENEW, CERTIFICATES, PASSWORD_FILE, DAYS, PORT, NAME)
+                .with(SERVICE_USER, SERVICE_DIR, SERVICE_LAUNCHER);
     }
 
-    private static Stream<OptionSpec.Builder> serviceOptions() {
-        return Stream.of(
-                CommandLineModel.option(SERVICE_USER, "NAME", "The user of the systemd units; your own by default."),
-                CommandLineModel.option(
-                        SERVICE_DIR, "DIR", "The node's directory on each host; /home/USER/ottla by default."),
-                CommandLineModel.option(
-                        SERVICE_LAUNCHER,
-                        "FILE",
-                        "The path of bin/ottla on each host; as on this machine by default."));
-    }
-
-    private static ServiceOptions service(ParseResult parsed) {
+    private static ServiceOptions service(Arguments parsed) {
         return new ServiceOptions(
-                CommandLineModel.value(parsed, SERVICE_USER, String.class),
-                CommandLineModel.value(parsed, SERVICE_DIR, String.class),
-                CommandLineModel.value(parsed, SERVICE_LAUNCHER, String.class));
-    }
-
-    private static OptionSpec.Builder hostsOption(String name, String description) {
-        return CommandLineModel.option(name, "HOST", description)
-                .type(List.class)
-                .auxiliaryTypes(String.class)
-                .splitRegex(",");
+                parsed.value(SERVICE_USER), parsed.value(SERVICE_DIR), parsed.value(SERVICE_LAUNCHER));
     }
 
     @Override
-    int execute(ParseResult parsed) {
+    int execute(Arguments parsed) {
         checkOptions(parsed);
-        Path folder = CommandLineModel.value(parsed, OUT, Path.class).orElseThrow();
+        Path folder = parsed.get(OUT);
         Setup setup = new Setup(folder, now, this::complain);
-        boolean isNew = !parsed.hasMatchedOption(ADD) && !parsed.hasMatchedOption(RENEW);
+        boolean isNew = !parsed.has(ADD) && !parsed.has(RENEW);
         if (isNew == setup.exists()) {
             return fail(
                     ExitCode.FAILED,
@@ -162,11 +122,11 @@ final class InitProgram extends Command {
             InitReport report = new InitReport(folder, output);
             if (isNew) {
                 create(parsed, setup, source, report);
-            } else if (parsed.hasMatchedOption(ADD)) {
+            } else if (parsed.has(ADD)) {
                 List<Member> members = setup.add(hosts(parsed, ADD), racks(parsed, ADD), source, service(parsed));
                 report.added(members, setup.unit(members.getFirst(), service(parsed)));
             } else {
-                report.renewed(setup.renew(parsed.hasMatchedOption(HOSTS) ? hosts(parsed, HOSTS) : List.of(), source));
+                report.renewed(setup.renew(parsed.has(HOSTS) ? hosts(parsed, HOSTS) : List.of(), source));
             }
             return ExitCode.OK;
         } catch (GeneralSecurityException e) {
@@ -178,20 +138,20 @@ final class InitProgram extends Command {
         }
     }
 
-    private static void checkOptions(ParseResult parsed) {
-        for (List<String> row : EXCLUSIONS) {
-            List<String> given = row.stream().filter(parsed::hasMatchedOption).toList();
+    private static void checkOptions(Arguments parsed) {
+        for (List<Option<?>> row : EXCLUSIONS) {
+            List<Option<?>> given = row.stream().filter(parsed::has).toList();
             if (given.size() > 1 && given.contains(row.getFirst())) {
                 throw new SettingsException(given.get(0) + " and " + given.get(1) + " exclude each other");
             }
         }
-        if (parsed.hasMatchedOption(PASSWORD_FILE) && !parsed.hasMatchedOption(CERTIFICATES)) {
+        if (parsed.has(PASSWORD_FILE) && !parsed.has(CERTIFICATES)) {
             throw new SettingsException(PASSWORD_FILE + " is only for " + CERTIFICATES);
         }
     }
 
-    private static List<String> hosts(ParseResult parsed, String option) {
-        List<String> given = parsed.matchedOptionValue(option, List.of());
+    private static List<String> hosts(Arguments parsed, Option<List<String>> option) {
+        List<String> given = parsed.all(option);
         if (given.isEmpty()) {
             throw new SettingsException("name the hosts, as in " + option + " one,two,three");
         }
@@ -199,10 +159,10 @@ final class InitProgram extends Command {
     }
 
     /** Returns the rack of each host of an option; empty if none are given. */
-    private static Map<String, String> racks(ParseResult parsed, String option) {
+    private static Map<String, String> racks(Arguments parsed, Option<List<String>> option) {
         List<String> hosts = hosts(parsed, option);
-        List<String> names = parsed.matchedOptionValue(RACKS, List.of());
-        if (parsed.hasMatchedOption(RACKS) && names.size() != hosts.size()) {
+        List<String> names = parsed.all(RACKS);
+        if (parsed.has(RACKS) && names.size() != hosts.size()) {
             throw new SettingsException(RACKS + " needs one name for each host of " + option + ": " + hosts.size()
                     + ", and not " + names.size());
         }
@@ -213,15 +173,15 @@ final class InitProgram extends Command {
         return racks;
     }
 
-    private CertificateSource source(ParseResult parsed, Setup setup) throws IOException, GeneralSecurityException {
-        if (parsed.hasMatchedOption(CERTIFICATES)) {
-            Optional<Path> file = CommandLineModel.value(parsed, PASSWORD_FILE, Path.class);
+    private CertificateSource source(Arguments parsed, Setup setup) throws IOException, GeneralSecurityException {
+        if (parsed.has(CERTIFICATES)) {
+            Optional<Path> file = parsed.value(PASSWORD_FILE);
             String text = file.isPresent() ? FileText.readVerbatim(file.get()) : "";
             Secret password = new Secret(
                     text.replaceFirst("^\uFEFF", "").lines().findFirst().orElse(""));
-            return GivenCertificates.read(parsed.matchedOptionValue(CERTIFICATES, List.of()), password, now);
+            return GivenCertificates.read(parsed.all(CERTIFICATES), password, now);
         }
-        int days = parsed.matchedOptionValue(DAYS, DAYS_DEFAULT);
+        int days = parsed.valueOr(DAYS, DAYS_DEFAULT);
         if (days < 1 || days > DAYS_MAX) {
             throw new SettingsException(DAYS + " " + days + " is not a number from 1 to " + DAYS_MAX);
         }
@@ -234,16 +194,15 @@ final class InitProgram extends Command {
         return ClusterAuthority.read(setup.authority(), now, AppleRules.lifetime(days));
     }
 
-    private void create(ParseResult parsed, Setup setup, CertificateSource source, InitReport report)
+    private void create(Arguments parsed, Setup setup, CertificateSource source, InitReport report)
             throws IOException, GeneralSecurityException {
         Roster roster = Roster.founding(
                 Ids.random(new SecureRandom()).toString(),
                 hosts(parsed, HOSTS),
-                parsed.matchedOptionValue(PORT, PORT_DEFAULT),
+                parsed.valueOr(PORT, PORT_DEFAULT),
                 racks(parsed, HOSTS));
         Path settings = setup.adminSettings();
-        String name = parsed.matchedOptionValue(
-                NAME, String.valueOf(settings.getParent().getFileName()));
+        String name = parsed.valueOr(NAME, String.valueOf(settings.getParent().getFileName()));
         Profile profile = new Profile(name, roster.bootstrapServers(), Optional.of(settings.toString()));
         if (!Profile.isName(name)) {
             throw new SettingsException(

@@ -20,38 +20,34 @@ import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.config.TrialStart;
 import io.ottla.broker.transfer.stock.HiddenNames;
 import io.ottla.controller.image.MetadataVersion;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.storage.disk.FileDisk;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla move-check}: tells if Ottla can take the place of a running cluster of Kafka. */
 final class MoveCheckProgram extends ClientCommand {
-    private static final String CONFIG = "--config";
+    private static final Option<Path> CONFIG =
+            Option.path("--config", "FILE", "The server.properties of the node on this machine.");
 
     MoveCheckProgram(PrintStream out, PrintStream err) {
         super(out, err);
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec check = CommandSpec.create();
-        check.usageMessage()
-                .description("Asks a running cluster of Kafka, and tells if Ottla can take its place. Changes nothing.")
-                .footer("%nExit codes: 0 no obstacle, 1 obstacles, 2 the check could not be made.");
-        addOptions(check);
-        check.addOption(CommandLineModel.option(CONFIG, "FILE", "The server.properties of the node on this machine.")
-                .type(Path.class)
-                .build());
-        return check.addOption(output.jsonOption());
+    Usage usage(String name) {
+        return client("Asks a running cluster of Kafka, and tells if Ottla can take its place. Changes nothing.")
+                .exitCodes("0 no obstacle, 1 obstacles, 2 the check could not be made")
+                .with(CONFIG);
     }
 
     /** The exit code 1 stands for obstacles, so a check that fails ends with 2. */
     @Override
-    int execute(ParseResult parsed) {
+    int execute(Arguments parsed) {
         try {
             return check(parsed);
         } catch (IOException e) {
@@ -62,8 +58,8 @@ final class MoveCheckProgram extends ClientCommand {
         }
     }
 
-    private int check(ParseResult parsed) throws IOException, InterruptedException {
-        Optional<Path> file = CommandLineModel.value(parsed, CONFIG, Path.class);
+    private int check(Arguments parsed) throws IOException, InterruptedException {
+        Optional<Path> file = parsed.value(CONFIG);
         Optional<GivenKeys> keys = file.map(MoveCheckProgram::read);
         ClientSecurity security = security(parsed);
         ClusterSurvey.Result cluster = new ClusterSurvey(security).of(addresses(parsed));

@@ -6,20 +6,23 @@ import io.ottla.broker.cli.listing.AccessListing;
 import io.ottla.broker.observe.status.Kind;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParseResult;
 
 /** Prints the names of a cluster's topics, groups, users or brokers, or of the findings, for the completion in shells. It is no command for users. */
 final class NamesProgram extends ClientCommand {
     /** The user's shell waits meanwhile. */
     private static final int ANSWER_TIMEOUT_MS = 3_000;
+
+    private static final Option<Things> KIND =
+            Option.argument("KIND", Things.class, "").required();
 
     private enum Things {
         TOPICS,
@@ -34,22 +37,14 @@ final class NamesProgram extends ClientCommand {
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec names = CommandSpec.create();
-        names.parser().caseInsensitiveEnumValuesAllowed(true);
-        addOptions(names);
-        return names.addPositional(PositionalParamSpec.builder()
-                .index("0")
-                .paramLabel("KIND")
-                .required(true)
-                .type(Things.class)
-                .build());
+    Usage usage(String name) {
+        return client().with(KIND).parser(parser -> parser.caseInsensitiveEnumValuesAllowed(true));
     }
 
     @Override
-    int execute(ParseResult parsed) throws IOException {
+    int execute(Arguments parsed) throws IOException {
         try (var client = new CommandClient(new Connector(security(parsed), ANSWER_TIMEOUT_MS), addresses(parsed))) {
-            List<String> names = switch (parsed.matchedPositionalValue(0, Things.TOPICS)) {
+            List<String> names = switch (parsed.get(KIND)) {
                 case TOPICS ->
                     Topics.all(client).topics().stream()
                             .map(MetadataResponseTopic::name)

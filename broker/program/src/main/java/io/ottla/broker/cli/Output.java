@@ -1,5 +1,6 @@
 package io.ottla.broker.cli;
 
+import io.ottla.option.Option;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.terminal.Highlight;
 import io.ottla.terminal.ProgressBar;
@@ -10,15 +11,15 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import picocli.CommandLine.Model.OptionSpec;
 
 /** Prints what a command has to say. With {@code --json}, standard output has only the result, as one object. */
 final class Output {
     static final String JSON = "--json";
+    static final Option<Boolean> JSON_OPTION = Option.flag(JSON, "Prints the result as a JSON object.");
 
     private final PrintStream out;
     private final PrintStream err;
-    private Optional<OptionSpec> option = Optional.empty();
+    private boolean isJson;
     private Optional<ProgressBar> bar = Optional.empty();
 
     Output(PrintStream out, PrintStream err) {
@@ -26,16 +27,12 @@ final class Output {
         this.err = err;
     }
 
-    /** Returns the option for a command that calls {@link #json}. */
-    OptionSpec jsonOption() {
-        option = Optional.of(OptionSpec.builder(JSON)
-                .description("Prints the result as a JSON object.")
-                .build());
-        return option.get();
+    void useJson(boolean isWanted) {
+        isJson = isWanted;
     }
 
     boolean isJson() {
-        return option.filter(given -> Boolean.TRUE.equals(given.getValue())).isPresent();
+        return isJson;
     }
 
     /** Prints a line on the progress. With {@code --json}, it goes to standard error. */

@@ -6,6 +6,10 @@ import io.ottla.broker.cli.profile.ProfileFile;
 import io.ottla.broker.cli.profile.ProfileStore;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.text.Typos;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.terminal.Colour;
 import io.ottla.terminal.Highlight;
@@ -17,15 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla profile}: keeps the addresses and logins of clusters under names. */
 final class ProfileProgram extends Command {
-    private static final String NONE = "--none";
+    private static final Option<String> STEP = Option.argument("STEP", String.class, "One of the steps below.");
+    private static final Option<String> NAME = Option.argument("NAME", String.class, "The profile's name.");
+    private static final Option<Boolean> NONE = Option.flag("--none", "For use: later commands take no profile.");
     private static final String VARIABLE = "OTTLA_PROFILE";
     private static final List<String> STEPS = List.of("add", "use", "list", "remove");
 
@@ -39,45 +40,26 @@ final class ProfileProgram extends Command {
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec profile = CommandSpec.create();
-        profile.usageMessage()
-                .abbreviateSynopsis(true)
-                .description("Keeps the addresses and logins of clusters under names, for all commands and Kafka's"
+    Usage usage(String name) {
+        return new Usage("Keeps the addresses and logins of clusters under names, for all commands and Kafka's"
                         + " tools. A command takes the profile of --profile, or else of " + VARIABLE
                         + ", or else of 'ottla profile use'.")
-                .footerHeading("%nSteps:%n")
+                .layout(help -> help.abbreviateSynopsis(true).footerHeading("%nSteps:%n"))
                 .footer(
                         "  add      Stores a profile, or replaces the one with this name.",
                         "  use      Makes it the profile of later commands.",
                         "  list     Prints the profiles, with * at the one in use.",
                         "  remove   Forgets a profile. Its settings file stays.",
                         "%nExample:",
-                        "  ottla profile add prod --bootstrap-server kafka:9092 --command-config my.conf");
-        return profile.addPositional(word(0, "STEP", "One of the steps below.")
-                        .required(true)
-                        .build())
-                .addPositional(
-                        word(1, "NAME", "The profile's name.").arity("0..1").build())
-                .addOption(ClientCommand.serversOption("For add: brokers of the cluster, separated by commas."))
-                .addOption(ClientCommand.settingsOption("For add: a client's settings for TLS and the login."))
-                .addOption(OptionSpec.builder(NONE)
-                        .description("For use: later commands take no profile.")
-                        .build())
-                .addOption(output.jsonOption());
-    }
-
-    private static PositionalParamSpec.Builder word(int index, String label, String description) {
-        return PositionalParamSpec.builder()
-                .index(Integer.toString(index))
-                .paramLabel(label)
-                .type(String.class)
-                .description(description);
+                        "  ottla profile add prod --bootstrap-server kafka:9092 --command-config my.conf")
+                .with(STEP.required(), NAME, NONE)
+                .with(ClientCommand.SERVERS.describedAs("For add: brokers of the cluster, separated by commas."))
+                .with(ClientCommand.COMMAND_CONFIG.describedAs("For add: a client's settings for TLS and the login."));
     }
 
     @Override
-    int execute(ParseResult parsed) throws IOException {
-        String step = parsed.matchedPositionalValue(0, "");
+    int execute(Arguments parsed) throws IOException {
+        String step = parsed.get(STEP);
         Optional<String> name = checkedName(parsed, step);
         ProfileFile file = switch (step) {
             case "add" -> add(profile(name.orElseThrow(), parsed));
@@ -90,37 +72,29 @@ final class ProfileProgram extends Command {
     }
 
     /** Checks that the arguments fit the step. */
-    private static Optional<String> checkedName(ParseResult parsed, String step) {
-        check(
-                STEPS.contains(step),
-                parsed,
-                "there is no step '" + step + "'" + CommandLineModel.suggestion(step, STEPS.stream()));
-        for (String option : List.of(ClientCommand.SERVERS, ClientCommand.COMMAND_CONFIG)) {
-            check(step.equals("add") || !parsed.hasMatchedOption(option), parsed, option + " is only for add");
+    private static Optional<String> checkedName(Arguments parsed, String step) {
+        parsed.require(
+                STEPS.contains(step), "there is no step '" + step + "'" + Typos.suggestion(step, STEPS.stream()));
+        for (Option<?> option : List.of(ClientCommand.SERVERS, ClientCommand.COMMAND_CONFIG)) {
+            parsed.require(step.equals("add") || !parsed.has(option), option + " is only for add");
         }
-        check(step.equals("use") || !parsed.hasMatchedOption(NONE), parsed, NONE + " is only for use");
-        Optional<String> name = Optional.ofNullable(parsed.matchedPositionalValue(1, (String) null));
-        if (step.equals("list") || parsed.hasMatchedOption(NONE)) {
-            check(name.isEmpty(), parsed, (step.equals("list") ? step : NONE) + " takes no name");
+        parsed.require(step.equals("use") || !parsed.has(NONE), NONE + " is only for use");
+        Optional<String> name = parsed.value(NAME);
+        if (step.equals("list") || parsed.has(NONE)) {
+            parsed.require(name.isEmpty(), (step.equals("list") ? step : NONE) + " takes no name");
         } else {
-            check(name.isPresent(), parsed, step + " needs the name of a profile");
-            check(Profile.isName(name.orElseThrow()), parsed, Profile.NAME_RULE);
+            parsed.require(name.isPresent(), step + " needs the name of a profile");
+            parsed.require(Profile.isName(name.orElseThrow()), Profile.NAME_RULE);
         }
         return name;
     }
 
-    private static void check(boolean isRight, ParseResult parsed, String problem) {
-        if (!isRight) {
-            throw new ParameterException(parsed.commandSpec().commandLine(), problem);
-        }
-    }
-
-    private static Profile profile(String name, ParseResult parsed) {
-        List<Endpoint> servers = parsed.matchedOptionValue(ClientCommand.SERVERS, List.of());
-        check(!servers.isEmpty(), parsed, "add needs " + ClientCommand.SERVERS);
+    private static Profile profile(String name, Arguments parsed) {
+        List<Endpoint> servers = parsed.all(ClientCommand.SERVERS);
+        parsed.require(!servers.isEmpty(), "add needs " + ClientCommand.SERVERS);
         String addresses = servers.stream().map(Endpoint::toString).collect(Collectors.joining(","));
-        check(addresses.matches("\\[?[\\w:][\\w.:,%\\[\\]-]*"), parsed, "'" + addresses + "' is not HOST:PORT");
-        Optional<Path> settings = CommandLineModel.value(parsed, ClientCommand.COMMAND_CONFIG, Path.class);
+        parsed.require(addresses.matches("\\[?[\\w:][\\w.:,%\\[\\]-]*"), "'" + addresses + "' is not HOST:PORT");
+        Optional<Path> settings = parsed.value(ClientCommand.COMMAND_CONFIG);
         return new Profile(name, addresses, settings.map(ProfileProgram::storedPath));
     }
 
@@ -203,7 +177,7 @@ final class ProfileProgram extends Command {
     private static String existing(ProfileFile file, String name) {
         if (!names(file).contains(name)) {
             throw new SettingsException("there is no profile '" + name + "'"
-                    + CommandLineModel.suggestion(name, names(file).stream()) + "; see 'ottla profile list'");
+                    + Typos.suggestion(name, names(file).stream()) + "; see 'ottla profile list'");
         }
         return name;
     }

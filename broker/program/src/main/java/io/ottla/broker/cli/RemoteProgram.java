@@ -7,6 +7,9 @@ import io.ottla.broker.node.machine.ObjectStores;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.broker.tier.export.KafkaSegmentTopic;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.storage.object.ObjectStore;
@@ -16,19 +19,12 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla remote export}, and the way to {@code ottla remote restore}. */
 final class RemoteProgram extends ClientCommand {
     private static final String EXPORT = "export";
     private static final String RESTORE = "restore";
-    private static final String DRY_RUN = "--dry-run";
-
-    /** The word after {@code remote}. */
-    private String step = "";
+    private static final Option<Boolean> DRY_RUN = Option.flag("--dry-run", "Only checks, and lists the partitions.");
 
     RemoteProgram(PrintStream out, PrintStream err) {
         super(out, err);
@@ -36,8 +32,7 @@ final class RemoteProgram extends ClientCommand {
 
     @Override
     int run(String... args) {
-        step = args.length > 1 ? args[1] : "";
-        if (!step.equals(RESTORE)) {
+        if (args.length < 2 || !args[1].equals(RESTORE)) {
             return super.run(args);
         }
         String[] rest = Arrays.copyOfRange(args, 1, args.length);
@@ -46,46 +41,37 @@ final class RemoteProgram extends ClientCommand {
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec export = CommandSpec.create();
-        export.usageMessage()
-                .description(
+    Usage usage(String name) {
+        Usage export = client(
                         "Prepares a running cluster for Kafka with Aiven's plug-in: lists the remote segments in the topic "
                                 + KafkaSegmentTopic.NAME + ". Without it, Kafka does not start on the log directories.")
-                .footer("%nExit codes: 0 Kafka can take over, 1 not yet, 2 wrong option or setting.");
-        addOptions(export);
-        BucketOptions.addTo(export);
-        export.addOption(output.jsonOption());
-        export.addOption(OptionSpec.builder(DRY_RUN)
-                .description("Only checks, and lists the partitions.")
-                .build());
-        if (!step.equals(EXPORT)) {
-            export.usageMessage()
-                    .header(
-                            "'ottla remote restore' brings topics back from tiered storage; see its --help. The other step is export.%n");
-        }
-        return CommandSpec.create().addSubcommand(EXPORT, export.addOption(CommandLineModel.helpOption()));
+                .exitCodes("0 Kafka can take over, 1 not yet, 2 wrong option or setting")
+                .with(BucketOptions.CONFIG, BucketOptions.ENVIRONMENT, DRY_RUN);
+        // RestoreProgram has the options of the step "restore".
+        return new Usage().step(RESTORE, new Usage()).step(EXPORT, export);
     }
 
     @Override
-    CommandSpec explained(CommandSpec remote) {
-        return remote.subcommands().get(EXPORT).getCommandSpec();
+    Usage explained(Usage remote, String word) {
+        Usage export = remote.steps().get(EXPORT);
+        return word.equals(EXPORT)
+                ? export
+                : export.layout(
+                        help -> help.header(
+                                "'ottla remote restore' brings topics back from tiered storage; see its --help. The other step is export.%n"));
     }
 
     @Override
-    int execute(ParseResult parsed) throws InterruptedException {
-        if (!parsed.hasSubcommand()) {
-            throw new ParameterException(parsed.commandSpec().commandLine(), "begin with restore or export");
-        }
+    int execute(Arguments parsed) throws InterruptedException {
         try {
-            export(parsed.subcommand());
+            export(parsed);
             return ExitCode.OK;
         } catch (IOException e) {
             return fail(ExitCode.FAILED, "do not start Kafka yet: " + RefusalReason.of(e));
         }
     }
 
-    private void export(ParseResult parsed) throws IOException, InterruptedException {
+    private void export(Arguments parsed) throws IOException, InterruptedException {
         Settings settings = BucketOptions.settings(parsed, System.getenv());
         TierSettings tier = settings.tier().orElseThrow();
         try (var connections = connect(parsed);
@@ -94,7 +80,7 @@ final class RemoteProgram extends ClientCommand {
                     store,
                     new RemoteKeys(KeyPrefix.settle(settings, store, this::say).keyPrefix()));
             var segments = new Export(bucket, settings.configs().given(), connections, ClientClock.REAL)
-                    .run(this::say, parsed.matchedOptionValue(DRY_RUN, false));
+                    .run(this::say, parsed.has(DRY_RUN));
             output.json(() -> new JsonObject()
                     .put(
                             "exported",

@@ -1,6 +1,10 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.text.Typos;
 import io.ottla.controller.driver.RolledBackVoter;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.PartitionFolder;
 import io.ottla.storage.dirs.StoppedFolder;
@@ -25,16 +29,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla repair}: the steps of a recovery that change the files of a stopped node. */
 final class RepairProgram extends Command {
 
-    private static final String ALL_NODES = "--all-nodes";
+    private static final Option<String> STEP = Option.argument("STEP", String.class, "One of the steps below.");
+    private static final Option<List<Path>> FOLDERS =
+            Option.argument("FOLDER", Path.class, "The directories to change.").repeated();
+    private static final Option<Boolean> ALL_NODES = Option.flag(
+            "--all-nodes", "For rolled-back: all nodes of the cluster are rolled back, so leader epochs skip ahead.");
+    private static final Option<List<Path>> LOG_DIRS = Option.path(
+                    Adoptions.LOG_DIRS, "FOLDER", "For adopt: all log directories of the node, if it has several.")
+            .commaSeparated();
 
     private final Disk disk;
     private final List<String> changes = new ArrayList<>();
@@ -93,49 +99,20 @@ final class RepairProgram extends Command {
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec repair = CommandSpec.create();
-        repair.usageMessage()
-                .description("Changes the files of a stopped node for a recovery. Run it as the node's user.")
-                .footerHeading("%nSteps:%n")
+    Usage usage(String name) {
+        return new Usage("Changes the files of a stopped node for a recovery. Run it as the node's user.")
+                .layout(help -> help.footerHeading("%nSteps:%n"))
                 .footer(Arrays.stream(Step.values())
                         .map(step -> "  %-13s%s".formatted(step.word(), step.description))
-                        .toArray(String[]::new));
-        repair.addPositional(PositionalParamSpec.builder()
-                .index("0")
-                .paramLabel("STEP")
-                .required(true)
-                .type(String.class)
-                .description("One of the steps below.")
-                .build());
-        repair.addPositional(PositionalParamSpec.builder()
-                .index("1..*")
-                .paramLabel("FOLDER")
-                .arity("1..*")
-                .required(true)
-                .type(List.class)
-                .auxiliaryTypes(Path.class)
-                .description("The directories to change.")
-                .build());
-        repair.addOption(OptionSpec.builder(ALL_NODES)
-                .description("For rolled-back: all nodes of the cluster are rolled back, so leader epochs skip ahead.")
-                .build());
-        repair.addOption(OptionSpec.builder(Adoptions.LOG_DIRS)
-                .paramLabel("FOLDER")
-                .type(List.class)
-                .auxiliaryTypes(Path.class)
-                .splitRegex(",")
-                .description("For adopt: all log directories of the node, if it has several.")
-                .build());
-        return repair.addOption(output.jsonOption());
+                        .toArray(String[]::new))
+                .with(STEP.required(), FOLDERS.required(), ALL_NODES, LOG_DIRS);
     }
 
     @Override
-    int execute(ParseResult parsed) throws IOException {
+    int execute(Arguments parsed) throws IOException {
         Step step = step(parsed);
-        List<Path> given = parsed.commandSpec().positionalParameters().getLast().getValue();
         Set<Path> folders = new LinkedHashSet<>();
-        for (Path path : given) {
+        for (Path path : parsed.all(FOLDERS)) {
             Path folder = absolute(path);
             if (!is(step.target, folder)) {
                 return fail(
@@ -143,11 +120,11 @@ final class RepairProgram extends Command {
             }
             folders.add(folder);
         }
-        Adoptions adoptions = new Adoptions(disk, parsed.matchedOptionValue(Adoptions.LOG_DIRS, List.of()));
+        Adoptions adoptions = new Adoptions(disk, parsed.all(LOG_DIRS));
         Map<Path, Task> tasks = new LinkedHashMap<>();
         for (Path folder : folders) {
             try {
-                tasks.put(folder, prepare(step, folder, parsed.hasMatchedOption(ALL_NODES), adoptions));
+                tasks.put(folder, prepare(step, folder, parsed.has(ALL_NODES), adoptions));
             } catch (IOException refused) {
                 return fail(
                         ExitCode.FAILED,
@@ -188,22 +165,15 @@ final class RepairProgram extends Command {
         return path;
     }
 
-    private static Step step(ParseResult parsed) {
-        String word = parsed.commandSpec().positionalParameters().getFirst().getValue();
+    private static Step step(Arguments parsed) {
+        String word = parsed.get(STEP);
         Step step = Arrays.stream(Step.values())
                 .filter(one -> one.word().equals(word))
                 .findFirst()
-                .orElseThrow(() -> new ParameterException(
-                        parsed.commandSpec().commandLine(),
-                        "there is no step '" + word + "'"
-                                + CommandLineModel.suggestion(
-                                        word, Arrays.stream(Step.values()).map(Step::word))));
-        if (step != Step.ROLLED_BACK && parsed.hasMatchedOption(ALL_NODES)) {
-            throw new ParameterException(parsed.commandSpec().commandLine(), ALL_NODES + " is only for rolled-back");
-        }
-        if (step != Step.ADOPT && parsed.hasMatchedOption(Adoptions.LOG_DIRS)) {
-            throw new ParameterException(parsed.commandSpec().commandLine(), Adoptions.LOG_DIRS + " is only for adopt");
-        }
+                .orElseThrow(() -> parsed.wrongUse("there is no step '" + word + "'"
+                        + Typos.suggestion(word, Arrays.stream(Step.values()).map(Step::word))));
+        parsed.require(step == Step.ROLLED_BACK || !parsed.has(ALL_NODES), ALL_NODES + " is only for rolled-back");
+        parsed.require(step == Step.ADOPT || !parsed.has(LOG_DIRS), LOG_DIRS + " is only for adopt");
         return step;
     }
 

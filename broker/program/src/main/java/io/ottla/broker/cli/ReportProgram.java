@@ -19,6 +19,9 @@ import io.ottla.broker.observe.status.print.StatusText;
 import io.ottla.broker.observe.status.rule.Status;
 import io.ottla.broker.observe.status.survey.Survey;
 import io.ottla.broker.peer.PeerAddress;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -31,16 +34,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TimeZone;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla report}: writes one archive for a bug report, with all that can be had. */
 final class ReportProgram extends ClientCommand {
-    private static final String OUTPUT = "--output";
-    private static final String CONFIG = "--config";
-    private static final String LOG = "--log";
-    private static final String METRICS = "--metrics";
+    private static final Option<Path> OUTPUT =
+            Option.path("--output", "FILE", "The new zip file; by default ottla-report-TIME.zip.");
+    private static final Option<Path> CONFIG =
+            Option.path("--config", "FILE", "The server.properties of the node on this machine.");
+    private static final Option<Path> LOG =
+            Option.path("--log", "FILE", "Its log, or the folder with it; /dev/stdin reads a pipe.");
+    private static final Option<List<Endpoint>> METRICS = Option.of(
+                    "--metrics",
+                    "HOST:PORT",
+                    CommandLineModel::endpoint,
+                    "Metrics endpoints, separated by commas; by default this node's.")
+            .commaSeparated();
     private static final int ANSWER_TIMEOUT_MS = 10_000;
 
     private final LocalParts local;
@@ -51,38 +59,19 @@ final class ReportProgram extends ClientCommand {
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec report = CommandSpec.create();
-        report.usageMessage()
-                .description(
+    Usage usage(String name) {
+        return client(
                         "Writes an archive for a bug report: status, settings, versions, metrics and this node's log.",
                         "Leaves out secrets and records, and sends nothing. Also works while the cluster is down.")
-                .footer("%nExit codes: 0 written, even if parts are missing, 1 not written, 2 wrong option.");
-        addOptions(report);
-        return report.addOption(file(OUTPUT, "The new zip file; by default ottla-report-TIME.zip."))
-                .addOption(file(CONFIG, "The server.properties of the node on this machine."))
-                .addOption(file(LOG, "Its log, or the folder with it; /dev/stdin reads a pipe."))
-                .addOption(CommandLineModel.option(
-                                METRICS, "HOST:PORT", "Metrics endpoints, separated by commas; by default this node's.")
-                        .type(List.class)
-                        .auxiliaryTypes(Endpoint.class)
-                        .splitRegex(",")
-                        .converters(CommandLineModel::endpoint)
-                        .build())
-                .addOption(output.jsonOption());
-    }
-
-    private static OptionSpec file(String name, String description) {
-        return CommandLineModel.option(name, "FILE", description)
-                .type(Path.class)
-                .build();
+                .exitCodes("0 written, even if parts are missing, 1 not written, 2 wrong option")
+                .with(OUTPUT, CONFIG, LOG, METRICS);
     }
 
     @Override
-    int execute(ParseResult parsed) throws IOException, InterruptedException {
+    int execute(Arguments parsed) throws IOException, InterruptedException {
         Instant now = Instant.now();
         String time = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").format(now.atOffset(ZoneOffset.UTC));
-        Path file = CommandLineModel.value(parsed, OUTPUT, Path.class).orElse(Path.of("ottla-report-" + time + ".zip"));
+        Path file = parsed.value(OUTPUT).orElse(Path.of("ottla-report-" + time + ".zip"));
         if (file.toString().equals("-")) {
             throw new SettingsException(OUTPUT + " needs the name of a file");
         }
@@ -92,13 +81,12 @@ final class ReportProgram extends ClientCommand {
             archive.add("versions.txt", () -> versions(now));
             Optional<ClientSecurity> security =
                     archive.attempt("all about the cluster", () -> security(parsed, censor));
-            Map<String, String> settings =
-                    local.addSettings(archive, CommandLineModel.value(parsed, CONFIG, Path.class), censor);
-            local.addMetrics(archive, parsed.matchedOptionValue(METRICS, List.of()), settings);
-            local.addLog(archive, CommandLineModel.value(parsed, LOG, Path.class), censor);
+            Map<String, String> settings = local.addSettings(archive, parsed.value(CONFIG), censor);
+            local.addMetrics(archive, parsed.all(METRICS), settings);
+            local.addLog(archive, parsed.value(LOG), censor);
             if (security.isPresent()) {
                 List<PeerAddress> own = new NodeAddresses(settings).of(security.get());
-                boolean isOwn = !own.isEmpty() && !parsed.hasMatchedOption(SERVERS);
+                boolean isOwn = !own.isEmpty() && !parsed.has(SERVERS);
                 addCluster(archive, isOwn ? own : addresses(parsed), security.get(), censor);
             }
             missing = archive.missing();
@@ -110,8 +98,8 @@ final class ReportProgram extends ClientCommand {
     }
 
     /** The node's log may have the secrets of the user's login too. */
-    private static ClientSecurity security(ParseResult parsed, Censor censor) {
-        Optional<Path> file = CommandLineModel.value(parsed, COMMAND_CONFIG, Path.class);
+    private static ClientSecurity security(Arguments parsed, Censor censor) {
+        Optional<Path> file = parsed.value(COMMAND_CONFIG);
         if (file.isEmpty()) {
             return ClientSecurity.NONE;
         }
@@ -129,7 +117,7 @@ final class ReportProgram extends ClientCommand {
         Optional<Status> status = archive.attempt(
                 "status", () -> Status.of(surveyor.survey(Survey.Purpose.STATUS).withoutKeys()));
         if (status.isPresent()) {
-            CommandLines commands = new CommandLines(List.of(SERVERS, servers));
+            CommandLines commands = new CommandLines(List.of(SERVERS.toString(), servers));
             archive.add(
                     "status.txt",
                     () -> new StatusText(commands)

@@ -8,6 +8,9 @@ import io.ottla.broker.config.Settings;
 import io.ottla.broker.node.machine.ObjectStores;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.tier.TierSettings;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.storage.object.ObjectStore;
@@ -21,17 +24,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla remote restore}, which also runs as {@code ottla restore}. */
 final class RestoreProgram extends ClientCommand {
 
-    private static final String TOPIC = "--topic";
-    private static final String DRY_RUN = "--dry-run";
-    private static final String TAKE_OVER = "--take-over";
+    private static final Option<List<String>> TOPIC = Option.text(
+                    "--topic", "NAME", "Topics, separated by commas; all by default.")
+            .commaSeparated();
+    private static final Option<Boolean> TAKE_OVER = Option.flag(
+            "--take-over", "Claims the bucket of a cluster that is gone. Without it, that bucket is only read.");
 
     private final Map<String, String> variables;
 
@@ -50,53 +51,27 @@ final class RestoreProgram extends ClientCommand {
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec restore = CommandSpec.create();
-        restore.usageMessage()
-                .description(
+    Usage usage(String name) {
+        return client(
                         "Brings topics back from the bucket of tiered storage, at their old offsets, with their settings and their groups' offsets.",
                         "Never overwrites a topic. After an interruption, the same command goes on. For a backup, see 'ottla backup restore'.")
-                .footer("%nExit codes: 0 success, 1 something is not restored, 2 wrong option or setting.");
-        addOptions(restore);
-        BucketOptions.addTo(restore);
-        restore.addOption(output.jsonOption());
-        restore.addOption(
-                MirrorProgram.acceptance("What may stay behind, as a refusal names it; separated by commas."));
-        restore.addOption(OptionSpec.builder(DRY_RUN)
-                .description("Only checks, and lists the topics.")
-                .build());
-        return restore.addOption(CommandLineModel.option(TOPIC, "NAME", "Topics, separated by commas; all by default.")
-                        .type(List.class)
-                        .auxiliaryTypes(String.class)
-                        .splitRegex(",")
-                        .build())
-                .addOption(OptionSpec.builder(TAKE_OVER)
-                        .description(
-                                "Claims the bucket of a cluster that is gone. Without it, that bucket is only read.")
-                        .build());
+                .exitCodes("0 success, 1 something is not restored, 2 wrong option or setting")
+                .with(BucketOptions.CONFIG, BucketOptions.ENVIRONMENT)
+                .with(TOPIC, TAKE_OVER, CopyOptions.ACCEPT, CopyOptions.DRY_RUN);
     }
 
     @Override
-    int execute(ParseResult parsed) throws InterruptedException {
+    int execute(Arguments parsed) throws InterruptedException {
         List<String> restored = new ArrayList<>();
-        List<String> problems = restore(topics(parsed), BucketOptions.settings(parsed, variables), parsed, restored);
+        List<String> problems =
+                restore(parsed.names(TOPIC), BucketOptions.settings(parsed, variables), parsed, restored);
         problems.forEach(this::complain);
         output.json(() -> new JsonObject().putTexts("restored", restored).putTexts("problems", problems));
         return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    /** An empty variable in a script must not stand for all topics. */
-    private static List<String> topics(ParseResult parsed) {
-        List<String> topics = parsed.matchedOptionValue(TOPIC, List.of());
-        if (parsed.hasMatchedOption(TOPIC)
-                && (topics.isEmpty() || topics.stream().anyMatch(String::isBlank))) {
-            throw new ParameterException(parsed.commandSpec().commandLine(), TOPIC + " needs a name");
-        }
-        return topics.stream().map(String::strip).toList();
-    }
-
     /** Returns the problems, and adds the topics that are back to {@code restored}. */
-    private List<String> restore(List<String> topics, Settings settings, ParseResult parsed, List<String> restored)
+    private List<String> restore(List<String> topics, Settings settings, Arguments parsed, List<String> restored)
             throws InterruptedException {
         RandomGenerator random = new SecureRandom();
         try (var connections = connect(parsed);
@@ -114,10 +89,7 @@ final class RestoreProgram extends ClientCommand {
             Restore restore = new Restore(bucket, new Target(connections, ClientClock.REAL), random, this::say);
             try {
                 return restore.run(new Restore.Order(
-                        topics,
-                        parsed.matchedOptionValue(TAKE_OVER, false),
-                        parsed.matchedOptionValue(DRY_RUN, false),
-                        MirrorProgram.accepted(parsed)));
+                        topics, parsed.has(TAKE_OVER), parsed.has(CopyOptions.DRY_RUN), CopyOptions.accepted(parsed)));
             } finally {
                 restored.addAll(restore.restoredTopics());
             }

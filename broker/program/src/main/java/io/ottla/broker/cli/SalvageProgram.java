@@ -1,5 +1,8 @@
 package io.ottla.broker.cli;
 
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
@@ -10,16 +13,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla salvage}: lists, prints or deletes the records that were cut off logs. The broker may run. */
 final class SalvageProgram extends Command {
-    private static final String RECORDS = "--records";
-    private static final String DELETE = "--delete";
+    private static final Option<List<Path>> PATHS = Option.argument(
+                    "PATH", Path.class, "A log directory, a partition's directory, or one such file.")
+            .repeated();
+    private static final Option<Boolean> RECORDS =
+            Option.flag("--records", "Prints the records, each as a line of JSON.");
+    private static final Option<Boolean> DELETE =
+            Option.flag("--delete", "Deletes the files, except those of a repair.");
 
     /** Enough for the folder of {@code ottla cluster}, which has the data folders of its nodes. */
     private static final int DEPTH_MAX = 4;
@@ -34,26 +37,10 @@ final class SalvageProgram extends Command {
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec salvage = CommandSpec.create();
-        salvage.usageMessage()
-                .description("Lists the files with records that a broker has truncated from its logs.")
-                .footer("%nExample:", "  ottla salvage --records data/orders-0 > orders.jsonl");
-        salvage.addPositional(PositionalParamSpec.builder()
-                .paramLabel("PATH")
-                .arity("1..*")
-                .required(true)
-                .type(List.class)
-                .auxiliaryTypes(Path.class)
-                .description("A log directory, a partition's directory, or one such file.")
-                .build());
-        salvage.addOption(OptionSpec.builder(RECORDS)
-                .description("Prints the records, each as a line of JSON.")
-                .build());
-        salvage.addOption(OptionSpec.builder(DELETE)
-                .description("Deletes the files, except those of a repair.")
-                .build());
-        return salvage.addOption(output.jsonOption());
+    Usage usage(String name) {
+        return new Usage("Lists the files with records that a broker has truncated from its logs.")
+                .footer("%nExample:", "  ottla salvage --records data/orders-0 > orders.jsonl")
+                .with(PATHS.required(), RECORDS, DELETE);
     }
 
     @Override
@@ -65,32 +52,26 @@ final class SalvageProgram extends Command {
     }
 
     @Override
-    int execute(ParseResult parsed) {
-        List<Path> paths =
-                parsed.commandSpec().positionalParameters().getFirst().getValue();
+    int execute(Arguments parsed) {
+        List<Path> paths = parsed.all(PATHS);
         Consumer<Path> action = action(parsed);
         List<Path> usable = paths.stream().filter(this::isUsable).toList();
-        if (usable.size() < paths.size() && parsed.hasMatchedOption(DELETE)) {
+        if (usable.size() < paths.size() && parsed.has(DELETE)) {
             // A stray space may have split one path, and left a parent folder as the other part.
             return fail(ExitCode.WRONG_USE, "nothing was deleted");
         }
         usable.forEach(path -> salvage(path, action));
-        if (!parsed.hasMatchedOption(RECORDS)) {
+        if (!parsed.has(RECORDS)) {
             output.json(() -> new JsonObject().put("files", handled, KeptFile::summary));
         }
         return exitCode;
     }
 
-    private Consumer<Path> action(ParseResult parsed) {
-        if (!parsed.hasMatchedOption(DELETE)) {
-            return parsed.hasMatchedOption(RECORDS)
-                    ? this::printRecords
-                    : file -> tell(file, new KeptFile(file).describe());
+    private Consumer<Path> action(Arguments parsed) {
+        if (!parsed.has(DELETE)) {
+            return parsed.has(RECORDS) ? this::printRecords : file -> tell(file, new KeptFile(file).describe());
         }
-        if (parsed.hasMatchedOption(RECORDS)) {
-            throw new ParameterException(
-                    parsed.commandSpec().commandLine(), "print the records first, and give " + DELETE + " afterwards");
-        }
+        parsed.require(!parsed.has(RECORDS), "print the records first, and give " + DELETE + " afterwards");
         return this::delete;
     }
 

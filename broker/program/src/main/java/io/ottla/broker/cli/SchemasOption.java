@@ -1,7 +1,7 @@
 package io.ottla.broker.cli;
 
+import io.ottla.option.Option;
 import java.util.Map;
-import picocli.CommandLine.Model.OptionSpec;
 
 /** The option {@code --schemas [PORT]} of {@code start} and {@code cluster}. */
 final class SchemasOption {
@@ -13,12 +13,8 @@ final class SchemasOption {
 
     private SchemasOption() {}
 
-    static OptionSpec spec(String description) {
-        return CommandLineModel.option(NAME, "PORT", description)
-                .type(Integer.class)
-                .arity("0..1")
-                .fallbackValue(Integer.toString(USUAL_PORT))
-                .build();
+    static Option<Integer> of(String description) {
+        return Option.integer(NAME, "PORT", description).alone(USUAL_PORT);
     }
 
     /** Adds the registry's address to the keys of {@code --set}, unless they have one. */

@@ -13,6 +13,9 @@ import io.ottla.broker.observe.status.rule.Status;
 import io.ottla.broker.observe.status.rule.StopCheck;
 import io.ottla.broker.observe.status.survey.Survey;
 import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.terminal.Colour;
 import io.ottla.terminal.Highlight;
@@ -24,22 +27,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.TypeConversionException;
 
 /** The command {@code ottla status}: tells how a cluster is, or if some nodes may stop. */
 final class StatusProgram extends ClientCommand {
-    private static final String WATCH = "--watch";
-    private static final String IGNORE = "--ignore";
-    private static final String MAY_STOP = "--may-stop";
-    private static final String MAY_STOP_RACK = "--may-stop-rack";
-    private static final String WAIT = "--wait";
+    private static final Option<Boolean> WATCH =
+            Option.flag("--watch", "Looks every 2 s, and prints again when the findings change.");
+    private static final Option<List<Kind>> IGNORE = Option.of(
+                    "--ignore", "KIND", StatusProgram::kind, "Leaves out these findings, separated by commas.")
+            .commaSeparated();
+    private static final Option<List<Integer>> MAY_STOP = Option.integer(
+                    "--may-stop",
+                    "ID",
+                    "Tells if these nodes, separated by commas, can stop together without an outage.")
+            .commaSeparated();
+    private static final Option<List<String>> MAY_STOP_RACK = Option.text(
+                    "--may-stop-rack", "NAME", "Like --may-stop, for all brokers with this broker.rack.")
+            .repeated();
+    private static final Option<Boolean> WAIT = Option.flag("--wait", "With --may-stop: waits until they can.");
 
     /** The options that printed commands repeat. The launcher has turned a profile into them. */
-    private static final List<String> CONNECTION = List.of(SERVERS, COMMAND_CONFIG);
+    private static final List<Option<?>> CONNECTION = List.of(SERVERS, COMMAND_CONFIG);
 
     // The exit codes are those of Nagios and the monitors that follow it.
     private static final int WARNING = 1;
@@ -61,81 +68,51 @@ final class StatusProgram extends ClientCommand {
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec status = CommandSpec.create();
-        status.usageMessage()
-                .description(
+    Usage usage(String name) {
+        return client(
                         "Tells how a cluster is: each problem with its cause and its remedy.",
                         "Changes nothing. Works on Kafka, too.")
                 .footer(
                         "%nExit codes: 0 all is well, 1 warnings, 2 bad, or a wrong option, 3 no response.",
-                        "With --may-stop: 0 yes, 1 no, 2 wrong option, 3 no response or too few rights.");
-        addOptions(status);
-        return status.addOption(output.jsonOption())
-                .addOption(flag(WATCH, "Looks every 2 s, and prints again when the findings change."))
-                .addOption(CommandLineModel.option(IGNORE, "KIND", "Leaves out these findings, separated by commas.")
-                        .type(List.class)
-                        .auxiliaryTypes(Kind.class)
-                        .splitRegex(",")
-                        .converters(StatusProgram::kind)
-                        .build())
-                .addOption(CommandLineModel.option(
-                                MAY_STOP,
-                                "ID",
-                                "Tells if these nodes, separated by commas, can stop together without an outage.")
-                        .type(List.class)
-                        .auxiliaryTypes(Integer.class)
-                        .splitRegex(",")
-                        .build())
-                .addOption(CommandLineModel.option(
-                                MAY_STOP_RACK, "NAME", "Like --may-stop, for all brokers with this broker.rack.")
-                        .type(List.class)
-                        .auxiliaryTypes(String.class)
-                        .build())
-                .addOption(flag(WAIT, "With --may-stop: waits until they can."));
-    }
-
-    private static OptionSpec flag(String name, String description) {
-        return OptionSpec.builder(name).description(description).build();
+                        "With --may-stop: 0 yes, 1 no, 2 wrong option, 3 no response or too few rights.")
+                .with(WATCH, IGNORE, MAY_STOP, MAY_STOP_RACK, WAIT);
     }
 
     private static Kind kind(String id) {
         return Kind.withId(id)
-                .orElseThrow(() -> new TypeConversionException(
+                .orElseThrow(() -> new IllegalArgumentException(
                         "'" + id + "' is not the kind of a finding, such as " + Kind.SINGLE_REPLICA.id()));
     }
 
     /** Writes commands with the address and the login that the user has given. */
-    static CommandLines commandLines(ParseResult parsed) {
+    static CommandLines commandLines(Arguments parsed) {
         List<String> words = new ArrayList<>();
-        for (String option : CONNECTION) {
-            if (parsed.hasMatchedOption(option)) {
-                words.add(option);
-                words.add(String.join(",", parsed.matchedOption(option).originalStringValues()));
+        for (Option<?> option : CONNECTION) {
+            if (parsed.has(option)) {
+                words.add(option.toString());
+                words.add(String.join(",", parsed.typed(option)));
             }
         }
         return new CommandLines(words);
     }
 
     @Override
-    int execute(ParseResult parsed) throws InterruptedException {
-        var nodes = new StopCheck.Nodes(
-                parsed.matchedOptionValue(MAY_STOP, List.of()), parsed.matchedOptionValue(MAY_STOP_RACK, List.of()));
-        boolean isStop = parsed.hasMatchedOption(MAY_STOP) || parsed.hasMatchedOption(MAY_STOP_RACK);
-        if (parsed.hasMatchedOption(isStop ? WATCH : WAIT)) {
-            throw new ParameterException(
-                    parsed.commandSpec().commandLine(),
+    int execute(Arguments parsed) throws InterruptedException {
+        var nodes = new StopCheck.Nodes(parsed.all(MAY_STOP), parsed.all(MAY_STOP_RACK));
+        boolean isStop = parsed.has(MAY_STOP) || parsed.has(MAY_STOP_RACK);
+        if (parsed.has(isStop ? WATCH : WAIT)) {
+            throw parsed.wrongUse(
                     isStop ? MAY_STOP + " takes " + WAIT + ", and not " + WATCH : WAIT + " needs " + MAY_STOP);
         }
         if (isStop && nodes.ids().isEmpty() && nodes.racks().isEmpty()) {
-            throw new ParameterException(parsed.commandSpec().commandLine(), MAY_STOP + " needs the id of a node");
+            throw parsed.wrongUse(MAY_STOP + " needs the id of a node");
         }
         Run run = new Run(parsed);
         try {
             if (isStop) {
-                return run.mayStop(nodes, parsed.hasMatchedOption(WAIT));
+                return run.mayStop(nodes, parsed.has(WAIT));
             }
-            return parsed.hasMatchedOption(WATCH) ? run.watch() : run.once();
+            return parsed.has(WATCH) ? run.watch() : run.once();
         } catch (IOException e) {
             output.json(() -> isStop
                     ? unanswered(e)
@@ -165,9 +142,9 @@ final class StatusProgram extends ClientCommand {
         private final StatusJson json;
         private List<?> lastTold = List.of();
 
-        Run(ParseResult parsed) {
+        Run(Arguments parsed) {
             surveyor = new Surveyor(security(parsed), addresses(parsed));
-            ignored = Set.copyOf(parsed.matchedOptionValue(IGNORE, List.<Kind>of()));
+            ignored = Set.copyOf(parsed.all(IGNORE));
             text = new StatusText(commandLines(parsed));
             json = new StatusJson(commandLines(parsed));
         }

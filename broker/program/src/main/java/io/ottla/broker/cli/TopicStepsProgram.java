@@ -9,6 +9,9 @@ import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Topics.NewTopic;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.TopicNames;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.terminal.Colour;
 import io.ottla.terminal.Highlight;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
@@ -19,16 +22,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The commands {@code ottla topics create}, {@code delete}, {@code list} and {@code describe}. */
 final class TopicStepsProgram extends ShortForm {
-    private static final String PARTITIONS = "--partitions";
-    private static final String REPLICAS = "--replicas";
-    private static final String IF_NOT_EXISTS = "--if-not-exists";
-    private static final String INTERNAL = "--internal";
+    private static final Option<List<String>> NAMES = Option.words("NAME...", "The names of the topics.");
+    private static final Option<Integer> PARTITIONS = Option.integer(
+                    "--partitions", "N", 1, Integer.MAX_VALUE, "By default, the controllers' num.partitions.")
+            .orShort("-p");
+    private static final Option<Integer> REPLICAS = Option.integer(
+                    "--replicas", "N", 1, Short.MAX_VALUE, "By default, the controllers' default.replication.factor.")
+            .orShort("-r");
+    private static final Option<Boolean> IF_NOT_EXISTS =
+            Option.flag("--if-not-exists", "Leaves a topic that exists as it is.");
+    private static final Option<Boolean> INTERNAL =
+            Option.flag("--internal", "Also lists the topics of the coordinators.");
 
     TopicStepsProgram(PrintStream out, PrintStream err) {
         super(out, err);
@@ -40,101 +47,81 @@ final class TopicStepsProgram extends ShortForm {
     }
 
     @Override
-    String description() {
-        return "Creates, deletes, lists and describes topics.";
+    Usage usage(String name) {
+        Usage create = step(
+                        "Creates topics, and waits until their leaders serve clients.",
+                        "Example: ottla topics create orders -p 6 retention.ms=86400000")
+                .with(Option.words("NAME... [KEY=VALUE...]", "The names, and the settings for all of these topics."))
+                .with(PARTITIONS, REPLICAS, IF_NOT_EXISTS);
+        Usage delete = step("Deletes topics. A name is never a pattern.")
+                .with(NAMES, force("Also deletes a topic that has records."));
+        return steps("Creates, deletes, lists and describes topics.")
+                .step("create", create)
+                .step("delete", delete)
+                .step(
+                        "list",
+                        step("Lists the topics, with the state of their replicas.")
+                                .with(INTERNAL))
+                .step(
+                        "describe",
+                        step("Shows the settings, partitions and offsets of topics.")
+                                .with(NAMES));
     }
 
     @Override
-    List<CommandSpec> steps() {
-        return List.of(
-                step(
-                                "create",
-                                "Creates topics, and waits until their leaders serve clients.",
-                                "Example: ottla topics create orders -p 6 retention.ms=86400000")
-                        .addPositional(
-                                words("NAME... [KEY=VALUE...]", "The names, and the settings for all of these topics."))
-                        .addOption(count(
-                                "-p", PARTITIONS, Integer.MAX_VALUE, "By default, the controllers' num.partitions."))
-                        .addOption(count(
-                                "-r",
-                                REPLICAS,
-                                Short.MAX_VALUE,
-                                "By default, the controllers' default.replication.factor."))
-                        .addOption(ListingCommand.flag(IF_NOT_EXISTS, "Leaves a topic that exists as it is.")),
-                step("delete", "Deletes topics. A name is never a pattern.")
-                        .addPositional(words("NAME...", "The names of the topics."))
-                        .addOption(force("Also deletes a topic that has records.")),
-                step("list", "Lists the topics, with the state of their replicas.")
-                        .addOption(ListingCommand.flag(INTERNAL, "Also lists the topics of the coordinators.")),
-                step("describe", "Shows the settings, partitions and offsets of topics.")
-                        .addPositional(words("NAME...", "The names of the topics.")));
-    }
-
-    private static OptionSpec count(String letter, String name, int max, String description) {
-        return OptionSpec.builder(letter, name)
-                .paramLabel("N")
-                .description(description)
-                .type(Integer.class)
-                .converters(text -> (int) CommandLineModel.wholeNumber(text, 1, max))
-                .build();
-    }
-
-    @Override
-    int execute(String name, ParseResult parsed) throws IOException, InterruptedException {
-        return switch (name) {
+    int execute(Arguments parsed) throws IOException, InterruptedException {
+        return switch (parsed.step()) {
             case "create" -> create(parsed);
             case "delete" -> {
-                List<String> names = names(parsed, arguments(parsed));
+                List<String> names = names(parsed, parsed.words());
                 yield change(
                         parsed, (client, outcome) -> new TopicChanges(client, ClientClock.REAL, outcome).delete(names));
             }
-            case "describe" -> describe(parsed, names(parsed, arguments(parsed)));
+            case "describe" -> describe(parsed, names(parsed, parsed.words()));
             default -> list(parsed);
         };
     }
 
-    private static List<String> names(ParseResult parsed, List<String> given) {
+    private static List<String> names(Arguments parsed, List<String> given) {
         if (given.isEmpty()) {
-            throw wrongUse(parsed, "name at least one topic");
+            throw parsed.wrongUse("name at least one topic");
         }
         for (String name : given) {
             TopicNames.validate(name).ifPresent(error -> {
-                throw wrongUse(parsed, error.message());
+                throw parsed.wrongUse(error.message());
             });
         }
         return given.stream().distinct().toList();
     }
 
-    private int create(ParseResult parsed) throws InterruptedException {
+    private int create(Arguments parsed) throws InterruptedException {
         List<String> given = new ArrayList<>();
         Map<String, String> settings = new TreeMap<>();
-        for (String argument : arguments(parsed)) {
+        for (String argument : parsed.words()) {
             // The name of a topic has no "=".
             String[] pair = argument.split("=", 2);
             if (!given.isEmpty() && argument.matches("\\d+")) {
-                throw wrongUse(
-                        parsed,
-                        "for " + argument + " partitions, write -p " + argument
-                                + "; a topic with a number as its name needs a command of its own");
+                throw parsed.wrongUse("for " + argument + " partitions, write -p " + argument
+                        + "; a topic with a number as its name needs a command of its own");
             } else if (pair.length == 1) {
                 given.add(argument);
             } else if (settings.put(pair[0], pair[1]) != null) {
-                throw wrongUse(parsed, "the key " + pair[0] + " is given twice");
+                throw parsed.wrongUse("the key " + pair[0] + " is given twice");
             }
         }
-        int partitions = parsed.matchedOptionValue(PARTITIONS, CreateTopics.DEFAULT);
-        int replicas = parsed.matchedOptionValue(REPLICAS, CreateTopics.DEFAULT);
+        int partitions = parsed.valueOr(PARTITIONS, CreateTopics.DEFAULT);
+        int replicas = parsed.valueOr(REPLICAS, CreateTopics.DEFAULT);
         List<NewTopic> topics = names(parsed, given).stream()
                 .map(name -> new NewTopic(name, partitions, replicas, settings))
                 .toList();
         return change(
                 parsed,
-                (client, outcome) -> new TopicChanges(client, ClientClock.REAL, outcome)
-                        .create(topics, parsed.matchedOptionValue(IF_NOT_EXISTS, false)));
+                (client, outcome) ->
+                        new TopicChanges(client, ClientClock.REAL, outcome).create(topics, parsed.has(IF_NOT_EXISTS)));
     }
 
-    private int list(ParseResult parsed) throws IOException {
-        boolean withInternal = parsed.matchedOptionValue(INTERNAL, false);
+    private int list(Arguments parsed) throws IOException {
+        boolean withInternal = parsed.has(INTERNAL);
         try (CommandClient client = connect(parsed)) {
             TopicListing listing = new TopicListing(client);
             var topics = listing.find(topic -> withInternal || !topic.isInternal());
@@ -144,7 +131,7 @@ final class TopicStepsProgram extends ShortForm {
         return ExitCode.OK;
     }
 
-    private int describe(ParseResult parsed, List<String> names) throws IOException {
+    private int describe(Arguments parsed, List<String> names) throws IOException {
         try (CommandClient client = connect(parsed)) {
             var topics = TopicListing.named(client, names);
             var settings = new TopicListing(client).ownSettings(topics);

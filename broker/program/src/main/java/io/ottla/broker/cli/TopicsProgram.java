@@ -2,51 +2,47 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.listing.TopicListing;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.TypeConversionException;
 
 /** The command {@code ottla topics --json}. */
 final class TopicsProgram extends ListingCommand {
-    private static final String TOPIC = "--topic";
-    private static final String EXCLUDE_INTERNAL = "--exclude-internal";
+    private static final Option<Pattern> TOPIC = Option.of(
+            "--topic", "PATTERN", TopicsProgram::pattern, "Names or regular expressions, separated by commas.");
+    private static final Option<Boolean> EXCLUDE_INTERNAL =
+            Option.flag("--exclude-internal", "Leaves out the topics of the coordinators.");
 
     TopicsProgram(PrintStream out, PrintStream err) {
         super(out, err);
     }
 
     @Override
-    List<OptionSpec> choices() {
-        return List.of(
-                CommandLineModel.option(TOPIC, "PATTERN", "Names or regular expressions, separated by commas.")
-                        .type(Pattern.class)
-                        .converters(TopicsProgram::pattern)
-                        .build(),
-                flag(EXCLUDE_INTERNAL, "Leaves out the topics of the coordinators."));
+    List<Option<?>> choices() {
+        return List.of(TOPIC, EXCLUDE_INTERNAL);
     }
 
     private static Pattern pattern(String text) {
         try {
             return Pattern.compile(text.replace(',', '|').replace(" ", ""));
         } catch (PatternSyntaxException e) {
-            throw new TypeConversionException("'" + text + "' is no regular expression: " + e.getDescription());
+            throw new IllegalArgumentException("'" + text + "' is no regular expression: " + e.getDescription());
         }
     }
 
     @Override
-    JsonObject result(ParseResult parsed, BrokerCalls brokers, boolean describes) throws IOException {
-        Pattern names = parsed.matchedOptionValue(TOPIC, Pattern.compile(".*"));
-        boolean withInternal = !parsed.hasMatchedOption(EXCLUDE_INTERNAL);
+    JsonObject result(Arguments parsed, BrokerCalls brokers, boolean describes) throws IOException {
+        Pattern names = parsed.valueOr(TOPIC, Pattern.compile(".*"));
+        boolean withInternal = !parsed.has(EXCLUDE_INTERNAL);
         TopicListing listing = new TopicListing(brokers);
         var topics =
                 listing.find(topic -> names.matcher(topic.name()).matches() && (withInternal || !topic.isInternal()));
-        if (describes && topics.isEmpty() && parsed.hasMatchedOption(TOPIC)) {
+        if (describes && topics.isEmpty() && parsed.has(TOPIC)) {
             throw new IOException("there is no topic '" + names + "'; 'ottla topics --list' shows the topics");
         }
         return describes ? listing.describe(topics) : listing.list(topics);

@@ -9,6 +9,9 @@ import io.ottla.broker.observe.status.print.CommandLines;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.provision.format.Passwords;
 import io.ottla.broker.text.FileText;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.terminal.Terminal;
 import java.io.Console;
@@ -21,14 +24,16 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The commands {@code ottla users list}, {@code add}, {@code password} and {@code remove}. */
 final class UsersProgram extends ShortForm {
-    private static final String PASSWORD_FILE = "--password-file";
-    private static final String PASSWORD = "--password";
+    private static final Option<List<String>> NAME = Option.words("NAME", "The name with which the user logs in.");
+    private static final Option<String> PASSWORD_FILE =
+            Option.text("--password-file", "FILE", "Reads the password from this file, or with - from standard input.");
+
+    /** Other tools have this option. Its users get advice, and no message that repeats their password. */
+    private static final Option<String> PASSWORD =
+            Option.text("--password", "PASSWORD", "").orShort("-p").alone("").hidden();
 
     private final InputStream in;
 
@@ -38,52 +43,32 @@ final class UsersProgram extends ShortForm {
     }
 
     @Override
-    String description() {
-        return "Lists, adds and removes the users of SCRAM, and changes their passwords.";
+    Usage usage(String name) {
+        Usage add = step("Adds a user, and asks for the password.").with(NAME, PASSWORD_FILE, PASSWORD);
+        Usage password = step("Changes the password of a user.")
+                .with(NAME, PASSWORD_FILE, PASSWORD, force("Also changes a user as whom the nodes may log in."));
+        Usage remove = step("Removes the password of a user, and names the ACLs that remain.")
+                .with(NAME, force("Also removes your own user, or a user as whom the nodes may log in."));
+        return steps("Lists, adds and removes the users of SCRAM, and changes their passwords.")
+                .step("list", step("Lists the users that have a password or ACLs."))
+                .step("add", add)
+                .step("password", password)
+                .step("remove", remove);
     }
 
     @Override
-    List<CommandSpec> steps() {
-        return List.of(
-                step("list", "Lists the users that have a password or ACLs."),
-                withPassword(step("add", "Adds a user, and asks for the password.")
-                        .addPositional(words("NAME", "The name with which the user logs in."))),
-                withPassword(step("password", "Changes the password of a user.")
-                                .addPositional(words("NAME", "The name with which the user logs in.")))
-                        .addOption(force("Also changes a user as whom the nodes may log in.")),
-                step("remove", "Removes the password of a user, and names the ACLs that remain.")
-                        .addPositional(words("NAME", "The name with which the user logs in."))
-                        .addOption(force("Also removes your own user, or a user as whom the nodes may log in.")));
-    }
-
-    private static CommandSpec withPassword(CommandSpec step) {
-        return step.addOption(CommandLineModel.option(
-                                PASSWORD_FILE,
-                                "FILE",
-                                "Reads the password from this file, or with - from standard input.")
-                        .type(String.class)
-                        .build())
-                // Other tools have this option. Its users get advice, and no message that repeats their password.
-                .addOption(OptionSpec.builder("-p", PASSWORD)
-                        .arity("0..1")
-                        .type(String.class)
-                        .hidden(true)
-                        .build());
-    }
-
-    @Override
-    int execute(String name, ParseResult parsed) throws IOException, InterruptedException {
+    int execute(Arguments parsed) throws IOException, InterruptedException {
+        String name = parsed.step();
         if (name.equals("list")) {
             return list(parsed);
         }
-        if (parsed.hasMatchedOption(PASSWORD)) {
-            throw wrongUse(
-                    parsed,
+        if (parsed.has(PASSWORD)) {
+            throw parsed.wrongUse(
                     "other users of a machine can see a command line, so type the password when asked, or use "
                             + PASSWORD_FILE);
         }
         String plainName = user(parsed);
-        String typed = arguments(parsed).getFirst();
+        String typed = parsed.words().getFirst();
         ClientSecurity own = security(parsed);
         return change(parsed, (client, outcome) -> {
             // Kafka's tool takes "User:alice" as the name itself, so that user may exist beside alice.
@@ -100,7 +85,7 @@ final class UsersProgram extends ShortForm {
         });
     }
 
-    private int list(ParseResult parsed) throws IOException {
+    private int list(Arguments parsed) throws IOException {
         try (CommandClient client = connect(parsed)) {
             List<AccessListing.User> users = AccessListing.users(client);
             output.table(AccessListing.tableOfUsers(users));
@@ -109,10 +94,8 @@ final class UsersProgram extends ShortForm {
         return ExitCode.OK;
     }
 
-    private String password(ParseResult parsed, String user) {
-        String password = CommandLineModel.value(parsed, PASSWORD_FILE, String.class)
-                .map(this::passwordIn)
-                .orElseGet(() -> typedPassword(user));
+    private String password(Arguments parsed, String user) {
+        String password = parsed.value(PASSWORD_FILE).map(this::passwordIn).orElseGet(() -> typedPassword(user));
         if (password.isEmpty()) {
             throw new SettingsException("the password is empty");
         }

@@ -1,10 +1,10 @@
 package io.ottla.broker.cli;
 
+import io.ottla.option.Arguments;
+import io.ottla.option.Usage;
 import io.ottla.storage.json.JsonObject;
 import java.io.PrintStream;
 import java.util.List;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla version}. */
 final class VersionProgram extends Command {
@@ -14,14 +14,12 @@ final class VersionProgram extends Command {
     }
 
     @Override
-    CommandSpec spec(String name) {
-        CommandSpec version = CommandSpec.create();
-        version.usageMessage().description("Prints the versions of Ottla and of its Java.");
-        return version.addOption(output.jsonOption());
+    Usage usage(String name) {
+        return new Usage("Prints the versions of Ottla and of its Java.");
     }
 
     @Override
-    int execute(ParseResult parsed) {
+    int execute(Arguments parsed) {
         output.text(List.of(Version.withJava()));
         output.json(() -> new JsonObject()
                 .put("version", Version.text())

@@ -8,18 +8,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** Tests the options that all commands for a running cluster share. */
 class ClientOptionsTest {
 
     @Test
     void theDefaultAddressIsThatOfABrokerOnThisMachine() {
-        CommandSpec command = CommandSpec.create();
-        ClientCommand.addOptions(command);
-
-        assertThat(ClientCommand.addresses(new CommandLine(command).parseArgs()))
+        assertThat(ClientCommand.addresses(ClientCommand.client().parse()))
                 .containsExactly(new PeerAddress("localhost", 9092));
     }
 

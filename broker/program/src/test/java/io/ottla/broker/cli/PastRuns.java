@@ -16,6 +16,8 @@ import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.option.Arguments;
+import io.ottla.option.Usage;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.FetchRequest;
 import java.io.IOException;
@@ -28,9 +30,6 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** Runs of {@code ottla backup} on a {@link RuledStore}, by a clock that begins a year ago. Waits take no time. */
 final class PastRuns implements ClientClock {
@@ -96,10 +95,9 @@ final class PastRuns implements ClientClock {
         return run((brokers, objects) -> new RemovedPoints(objects).bringBack());
     }
 
-    private static ParseResult parse(CommandSpec step, String... options) {
-        return new CommandLine(step)
-                .parseArgs(Stream.concat(Stream.of("--path=unused"), Stream.of(options))
-                        .toArray(String[]::new));
+    private static Arguments parse(Usage step, String... options) {
+        return step.parse(
+                Stream.concat(Stream.of("--path=unused"), Stream.of(options)).toArray(String[]::new));
     }
 
     private CommandRun run(Work work) throws InterruptedException {

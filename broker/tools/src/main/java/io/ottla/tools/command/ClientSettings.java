@@ -1,13 +1,18 @@
 package io.ottla.tools.command;
 
+import static io.ottla.option.Option.flag;
+import static io.ottla.option.Option.text;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -19,20 +24,27 @@ import org.apache.kafka.common.utils.Utils;
 public final class ClientSettings {
     public static final String SERVERS = "--bootstrap-server";
     public static final String FILE = "--command-config";
-    public static final String HELP = """
-              --bootstrap-server HOST:PORT  Brokers of the cluster. By default, those of the profile, or localhost:9092.
-              --command-config FILE         A client's settings for TLS and the login, as for Kafka's tools.
-              --profile NAME                Takes the address and the login from this profile.
-              --schema-registry URL         The schema registry. By default, it is schema.registry.url in the settings,
-                                            or else port 8081 of the bootstrap servers.
 
-            Exit codes: 0 success, 1 refused or failed, 2 wrong option or setting.
-            """;
+    private static final List<Option<?>> OPTIONS = List.of(
+            text(SERVERS, "HOST:PORT", "Brokers of the cluster. By default, those of the profile, or localhost:9092."),
+            text(FILE, "FILE", "A client's settings for TLS and the login, as for Kafka's tools."),
+            text("--profile", "NAME", "Takes the address and the login from this profile."),
+            text(
+                    "--schema-registry",
+                    "URL",
+                    "The schema registry. By default, it is schema.registry.url in the settings, or else port 8081 of the bootstrap servers."),
+            flag("--help", "Prints this help.").orShort("-h"));
 
     private static final String SERVERS_KEY = "bootstrap.servers";
     private static final int FILE_BYTES_MAX = 1 << 20;
 
     private ClientSettings() {}
+
+    /** Adds the options that lead to a cluster, {@code --help} and the exit codes. */
+    public static Usage addTo(Usage usage) {
+        return usage.section("The cluster:", OPTIONS)
+                .exitCodes("0 success, 1 refused or failed, 2 wrong option or setting");
+    }
 
     public static Map<String, Object> of(Options options) {
         Map<String, Object> settings =

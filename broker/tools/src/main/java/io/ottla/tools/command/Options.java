@@ -1,21 +1,32 @@
 package io.ottla.tools.command;
 
+import io.ottla.broker.text.Typos;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 
-/** A command's own options, taken out of its arguments. A value follows its option, or an equals sign. */
+/** A command's own options, taken out of its arguments, and read by their long names. The other arguments stay as they are. */
 public final class Options {
     /** Options of Kafka's tools whose values are names, which may look like options. */
-    private static final Set<String> TAKE_NAME = Set.of("--topic", "--group");
+    private static final List<Option<String>> TAKE_NAME = List.of(
+            Option.text("--topic", "NAME", "").hidden(),
+            Option.text("--group", "NAME", "").hidden());
+
+    /** No argument has this character, so picocli leaves "--" among the other arguments. */
+    private static final String NO_DELIMITER = "\0";
+
+    private static final int HELP_COLUMNS = 120;
+    private static final int NAME_COLUMNS = 32;
 
     /** Advice for the options by which kcat, rpk and Kafka's tools name a cluster or a topic. */
     private static final Map<String, String> COMMON_HABITS = Map.of(
@@ -23,43 +34,54 @@ public final class Options {
             "-F|-X", "put the settings into the file of --command-config",
             "-t|--topics?", "name the topic without an option");
 
-    private final Set<String> known = new TreeSet<>(Set.of("--profile"));
-    private final Map<String, List<String>> values = new HashMap<>();
+    private final ParseResult parsed;
     private final List<String> others = new ArrayList<>();
 
-    public Options(List<String> arguments, Set<String> flags, Set<String> withValue) {
-        this(arguments, flags, withValue, Map.of());
-    }
-
-    /** @param shortFlags the long name of each short one */
-    public Options(List<String> arguments, Set<String> flags, Set<String> withValue, Map<String, String> shortFlags) {
-        known.addAll(flags);
-        known.addAll(withValue);
-        for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
-            String argument = rest.next();
-            String[] parts = argument.split("=", 2);
-            if (flags.contains(argument) || shortFlags.containsKey(argument)) {
-                values.put(shortFlags.getOrDefault(argument, argument), List.of());
-            } else if (withValue.contains(parts[0])) {
-                String value = parts.length == 2 ? parts[1] : rest.hasNext() ? rest.next() : "";
-                if (value.isEmpty()) {
-                    throw new WrongUseException(parts[0] + " needs a value");
-                }
-                values.computeIfAbsent(parts[0], name -> new ArrayList<>()).add(value);
-            } else if (TAKE_NAME.contains(argument) && rest.hasNext()) {
-                others.addAll(List.of(argument, rest.next()));
-            } else {
-                others.add(argument);
+    public Options(Usage usage, List<String> arguments) {
+        usage.with(TAKE_NAME)
+                .parser(parser -> parser.unmatchedArgumentsAllowed(true)
+                        .overwrittenOptionsAllowed(true)
+                        .allowOptionsAsOptionParameters(true)
+                        .posixClusteredShortOptionsAllowed(false)
+                        .expandAtFiles(false)
+                        .endOfOptionsDelimiter(NO_DELIMITER));
+        try {
+            parsed = usage.parse(arguments.toArray(String[]::new)).parsed();
+        } catch (MissingParameterException wrong) {
+            throw needsValue((OptionSpec) wrong.getMissing().getFirst());
+        } catch (ParameterException wrong) {
+            throw new WrongUseException(wrong.getMessage());
+        }
+        for (OptionSpec option : parsed.matchedOptionsSet()) {
+            if (option.hidden()) {
+                option.originalStringValues().forEach(name -> others.addAll(List.of(option.longestName(), name)));
+            } else if (option.arity().min() > 0 && option.originalStringValues().contains("")) {
+                throw needsValue(option);
             }
         }
+        others.addAll(parsed.unmatched());
+    }
+
+    private static WrongUseException needsValue(OptionSpec option) {
+        return new WrongUseException(option.longestName() + " needs a value");
+    }
+
+    /** Returns the help of a usage that is not parsed. It begins with the synopsis, such as "Usage: ottla read TOPIC". */
+    public static String help(Usage usage, String... synopsis) {
+        usage.layout(help -> help.synopsisHeading("")
+                .customSynopsis(synopsis)
+                .descriptionHeading("%n")
+                .width(HELP_COLUMNS)
+                .longOptionsMaxWidth(NAME_COLUMNS));
+        return new CommandLine(usage.spec()).setSeparator(" ").getUsageMessage(CommandLine.Help.Ansi.OFF);
     }
 
     public boolean has(String option) {
-        return values.containsKey(option);
+        return parsed.hasMatchedOption(option) && !Boolean.FALSE.equals(parsed.matchedOptionValue(option, null));
     }
 
     public List<String> all(String option) {
-        return values.getOrDefault(option, List.of());
+        return has(option) ? parsed.matchedOption(option).originalStringValues() : List.of();
     }
 
     /** Of several values, the last counts. */
@@ -109,6 +131,10 @@ public final class Options {
     }
 
     private String hintFor(String typed, Map<String, String> habits) {
+        List<String> known = parsed.commandSpec().options().stream()
+                .filter(option -> !option.hidden())
+                .map(OptionSpec::longestName)
+                .toList();
         String asLong = typed.replaceFirst("^-+", "--");
         // A short option may have its value attached, as in -c10.
         String name = typed.startsWith("--") || known.contains(asLong) ? typed : typed.substring(0, 2);
@@ -116,20 +142,7 @@ public final class Options {
                 .filter(habit -> name.matches(habit.getKey()))
                 .map(habit -> "; " + habit.getValue())
                 .findAny()
-                .or(() -> known.stream()
-                        .filter(option -> asLong.length() > 4 && !option.equals(typed))
-                        .filter(option -> option.startsWith(asLong) || unsharedLetters(asLong, option) <= 2)
-                        .min(Comparator.comparingInt(option -> unsharedLetters(asLong, option)))
-                        .map(option -> " (did you mean " + option + "?)"))
-                .orElse("");
-    }
-
-    /** Swapped letters count nothing, a missing letter counts 1, and a wrong letter counts 2. */
-    private static int unsharedLetters(String typed, String option) {
-        Map<Integer, Integer> surplus = new HashMap<>();
-        typed.chars().forEach(letter -> surplus.merge(letter, 1, Integer::sum));
-        option.chars().forEach(letter -> surplus.merge(letter, -1, Integer::sum));
-        return surplus.values().stream().mapToInt(Math::abs).sum();
+                .orElseGet(() -> asLong.length() > 4 ? Typos.suggestion(asLong, known.stream()) : "");
     }
 
     /** The other arguments, in their order. */

@@ -1,11 +1,13 @@
 package io.ottla.tools.decode;
 
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
+import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.Options;
 import io.ottla.tools.command.WrongUseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The arguments of {@code ottla consume --decode}.
@@ -17,7 +19,8 @@ record DecodeOptions(Optional<String> registry, List<String> ofKafka) {
     private static final String REGISTRY = "--schema-registry";
 
     static DecodeOptions of(List<String> arguments) {
-        Options own = new Options(arguments, Set.of("--decode"), Set.of(REGISTRY, "--formatter"));
+        Options own = new Options(
+                new Usage().with(AddedOptions.DECODE).with(Option.text("--formatter", "CLASS", "")), arguments);
         if (own.has("--formatter")) {
             throw new WrongUseException("--decode is a formatter itself; leave out --formatter");
         }

@@ -1,6 +1,9 @@
 package io.ottla.tools.encode;
 
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.schemas.parse.Parser;
+import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.Options;
 import io.ottla.tools.command.Program;
 import io.ottla.tools.command.WrongUseException;
@@ -8,11 +11,9 @@ import io.ottla.tools.probe.SecurityProbe;
 import io.ottla.tools.registry.RegistryClient;
 import io.ottla.tools.shortname.ProducerTool;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 
@@ -25,10 +26,8 @@ public final class EncodingProducer {
     }
 
     static Options optionsIn(List<String> arguments) {
-        Set<String> withValue = new HashSet<>(RecordEncoder.OPTIONS);
-        withValue.addAll(List.of("--schema-registry", "--input", "--line-reader"));
         return new Options(
-                arguments, Set.of("--encode", "--dry-run", "--keep-partition", "--keep-timestamp"), withValue);
+                new Usage().with(AddedOptions.ENCODE).with(Option.text("--line-reader", "CLASS", "")), arguments);
     }
 
     private static void produce(Options options) throws Throwable {

@@ -15,7 +15,6 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -28,16 +27,6 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 
 /** Turns drafts into the records of one topic. */
 public final class RecordEncoder {
-    /** The options that choose schemas. Each has a value. */
-    public static final List<String> OPTIONS = List.of(
-            "--json-form",
-            "--key-subject",
-            "--key-version",
-            "--key-message",
-            "--value-subject",
-            "--value-version",
-            "--value-message");
-
     private final String topic;
     private final boolean keepsPartition;
     private final boolean keepsTimestamp;

@@ -1,5 +1,11 @@
 package io.ottla.tools.read;
 
+import static io.ottla.option.Option.flag;
+import static io.ottla.option.Option.text;
+
+import io.ottla.broker.text.Times;
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.terminal.ProgressBar;
 import io.ottla.terminal.Terminal;
 import io.ottla.tools.command.ClientSettings;
@@ -13,39 +19,32 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 
 /** The main class of {@code ottla read}. */
 public final class ReadCommand {
-    private static final String HELP = """
-            Usage: ottla read TOPIC... [OPTION]...
+    private static final List<Option<?>> SELECTION = List.of(
+            text("--last", "N", "The N newest records of all partitions together."),
+            text("--since", "TIME", "From this time on: 15m, 2h, yesterday, 14:30, '2030-01-31 14:30 UTC'."),
+            text("--until", "TIME", "Before this time. A date alone means the beginning of that day."),
+            text("--partition", "LIST", "Only these partitions, such as 3 or 0,2-5."),
+            text("--offset", "FIRST[-LAST]", "From this offset on, or a range such as 100-199."),
+            text("--where", "CONDITION", "Such as 'value.total > 100 and key = north', for JSON and schemas."),
+            text("--find", "TEXT", "Only records with this text in the key, the value or a header's value."),
+            text("--count", "N", "Ends after N records."),
+            flag("--follow", "Waits for new records at the end. With --last 0, prints only those.")
+                    .orShort("-f"),
+            flag("--uncommitted", "Also prints the records of open and aborted transactions."));
 
-            Prints the records of topics from their beginning to their end. It joins no group, and creates no topic.
-
-            Which records:
-              --last N                      The N newest records of all partitions together.
-              --since TIME                  From this time on: 15m, 2h, yesterday, 14:30, '2030-01-31 14:30 UTC'.
-              --until TIME                  Before this time. A date alone means the beginning of that day.
-              --partition LIST              Only these partitions, such as 3 or 0,2-5.
-              --offset FIRST[-LAST]         From this offset on, or a range such as 100-199.
-              --where CONDITION             Such as 'value.total > 100 and key = north', for JSON and schemas.
-              --find TEXT                   Only records with this text in the key, the value or a header's value.
-              --count N                     Ends after N records.
-              -f, --follow                  Waits for new records at the end. With --last 0, prints only those.
-              --uncommitted                 Also prints the records of open and aborted transactions.
-
-            How to print them; by default, each value is one line:
-              --keys                        The key, a tab and the value.
-              --json                        One line of JSON with all fields, which 'ottla write' takes.
-              --format TEMPLATE             Such as '{time} {key}\\t{value.total}'. The fields are {topic} {partition}
-                                            {offset} {timestamp} {time} {key} {value} {headers} {header.NAME}
-                                            {key.FIELD} {value.FIELD}, also with :hex :base64 :size or :int.
-              --no-newline                  Adds no line feed after each record.
-              --raw                         Decodes no schemas.
-
-            The cluster:
-            """;
+    private static final List<Option<?>> LAYOUT = List.of(
+            flag("--keys", "The key, a tab and the value."),
+            flag("--json", "One line of JSON with all fields, which 'ottla write' takes."),
+            text(
+                    "--format",
+                    "TEMPLATE",
+                    "Such as '{time} {key}\\t{value.total}'. The fields are {topic} {partition} {offset} {timestamp} {time} {key} {value} {headers} {header.NAME} {key.FIELD} {value.FIELD}, also with :hex :base64 :size or :int."),
+            flag("--no-newline", "Adds no line feed after each record."),
+            flag("--raw", "Decodes no schemas."));
 
     /** Advice for the options of kcat, rpk and Kafka's console consumer. */
     static final Map<String, String> HABITS = Map.of(
@@ -62,7 +61,7 @@ public final class ReadCommand {
         Program.runOwn(() -> {
             Options options = optionsIn(List.of(args));
             if (options.has("--help")) {
-                System.out.print(HELP + ClientSettings.HELP);
+                System.out.print(Options.help(usage(), "Usage: ottla read TOPIC... [OPTION]..."));
                 return;
             }
             options.refuseUnknown("ottla read", HABITS);
@@ -74,24 +73,15 @@ public final class ReadCommand {
         });
     }
 
+    private static Usage usage() {
+        return ClientSettings.addTo(new Usage(
+                        "Prints the records of topics from their beginning to their end. It joins no group, and creates no topic.")
+                .section("Which records:", SELECTION)
+                .section("How to print them; by default, each value is one line:", LAYOUT));
+    }
+
     static Options optionsIn(List<String> arguments) {
-        return new Options(
-                arguments,
-                Set.of("--help", "--follow", "--uncommitted", "--keys", "--json", "--no-newline", "--raw"),
-                Set.of(
-                        "--last",
-                        "--since",
-                        "--until",
-                        "--partition",
-                        "--offset",
-                        "--where",
-                        "--find",
-                        "--count",
-                        "--format",
-                        ClientSettings.SERVERS,
-                        ClientSettings.FILE,
-                        LazyRegistry.OPTION),
-                Map.of("-h", "--help", "-f", "--follow"));
+        return new Options(usage(), arguments);
     }
 
     private static void read(Options options) {

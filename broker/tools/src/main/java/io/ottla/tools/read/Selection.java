@@ -1,5 +1,6 @@
 package io.ottla.tools.read;
 
+import io.ottla.broker.text.Times;
 import io.ottla.tools.command.Options;
 import io.ottla.tools.command.TopicPartitions;
 import io.ottla.tools.command.WrongUseException;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -89,17 +89,23 @@ record Selection(List<String> topics, List<Range> partitions, Range offsets, Ran
     }
 
     private static Range timesOf(Options options, ZonedDateTime now) {
-        Function<String, Optional<Long>> time =
-                option -> options.value(option).map(text -> Times.parse(option, text, now));
         Range times = new Range(
-                time.apply("--since").orElse(Long.MIN_VALUE),
-                time.apply("--until").orElse(Long.MAX_VALUE));
+                timeOf(options, "--since", now).orElse(Long.MIN_VALUE),
+                timeOf(options, "--until", now).orElse(Long.MAX_VALUE));
         if (times.isEmpty()) {
             throw new WrongUseException("--since is " + Times.shown(times.from(), now.getZone())
                     + ", which is not before --until, " + Times.shown(times.end(), now.getZone())
                     + "; a date alone means the beginning of that day");
         }
         return times;
+    }
+
+    private static Optional<Long> timeOf(Options options, String option, ZonedDateTime now) {
+        try {
+            return options.value(option).map(text -> Times.parse(option, text, now));
+        } catch (IllegalArgumentException unreadable) {
+            throw new WrongUseException(unreadable.getMessage());
+        }
     }
 
     /** Returns the chosen partitions of a topic that has this many. */

@@ -1,8 +1,14 @@
 package io.ottla.tools.schemas;
 
+import static io.ottla.option.Option.flag;
+import static io.ottla.option.Option.text;
+
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.parse.Parser;
+import io.ottla.tools.command.ClientSettings;
 import io.ottla.tools.command.Options;
 import io.ottla.tools.command.Program;
 import io.ottla.tools.command.WrongUseException;
@@ -17,37 +23,32 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /** The main class of {@code ottla schemas}. It reads the arguments, and leaves the work to {@link Steps}. */
 public final class SchemasCommand {
     private static final String SEE_HELP = "; see 'ottla schemas --help'";
-    private static final String HELP = """
+    private static final String SYNOPSIS = """
         Usage: ottla schemas list [--names]
                ottla schemas show SUBJECT [VERSION]
                ottla schemas show --id ID
-               ottla schemas check|register SUBJECT FILE
+               ottla schemas check|register SUBJECT FILE""";
 
+    private static final String DESCRIPTION = """
         Works with any schema registry that has Confluent's API. A topic's subjects are TOPIC-value and TOPIC-key.
+        Its login is basic.auth.user.info=NAME:PASSWORD in the file of --command-config.
 
           list      Lists the subjects, each with its latest version.
           show      Prints a schema, by default the latest one of the subject.
           check     Tells if a file and its imports can be registered. Changes nothing.
-          register  Registers a file and its imports, if all pass that check.
+          register  Registers a file and its imports, if all pass that check.""";
 
-          --import-path FOLDER          A folder with imports, searched before the file's own. May be repeated.
-          --type avro|protobuf|json     The file's format, if its ending and its text leave that open.
-          --id ID                       The id of the schema to show.
-          --names                       Lists only the names.
-          --json                        Prints the result as one object of JSON.
-          --schema-registry URL         The registry. By default, it is schema.registry.url in the settings, or else port
-                                        8081 of the bootstrap servers.
-          --bootstrap-server HOST:PORT  Brokers of the cluster; by default those of the profile, or else localhost:9092.
-          --command-config FILE         A client's settings, with the login as basic.auth.user.info=NAME:PASSWORD.
-          --profile NAME                Takes the address and the settings from this profile.
-          -h, --help                    Prints this help.
-        """;
+    private static final List<Option<?>> OPTIONS = List.of(
+            text("--import-path", "FOLDER", "A folder with imports, searched before the file's own. May be repeated."),
+            text("--type", "avro|protobuf|json", "The file's format, if its ending and its text leave that open."),
+            text("--id", "ID", "The id of the schema to show."),
+            flag("--names", "Lists only the names."),
+            flag("--json", "Prints the result as one object of JSON."));
 
     private SchemasCommand() {}
 
@@ -56,19 +57,14 @@ public final class SchemasCommand {
         Program.run(() -> run(List.of(args), Program.formats(), out));
     }
 
+    private static Usage usage() {
+        return ClientSettings.addTo(new Usage(DESCRIPTION).section("Options:", OPTIONS));
+    }
+
     static void run(List<String> arguments, List<Format> formats, PrintStream out) {
-        Options options = new Options(
-                arguments,
-                Set.of("--json", "--names", "--help", "-h"),
-                Set.of(
-                        "--import-path",
-                        "--type",
-                        "--id",
-                        "--schema-registry",
-                        "--bootstrap-server",
-                        "--command-config"));
-        if (options.has("--help") || options.has("-h")) {
-            out.print(HELP);
+        Options options = new Options(usage(), arguments);
+        if (options.has("--help")) {
+            out.print(Options.help(usage(), SYNOPSIS));
             return;
         }
         Consumer<Steps> step = stepOf(options, formats);

@@ -1,10 +1,12 @@
 package io.ottla.tools.write;
 
+import io.ottla.option.Option;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.UndecodableException;
 import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.payload.Framed;
 import io.ottla.storage.json.Json;
+import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.FailedException;
 import io.ottla.tools.command.Options;
 import io.ottla.tools.command.WrongUseException;
@@ -42,8 +44,8 @@ final class Payloads {
         this.registry = registry;
         this.warnings = warnings;
         this.looksForSubject = registry.isNamed() && !options.has("--plain");
-        for (String option : RecordEncoder.OPTIONS) {
-            if (options.has(option) && !options.has("--encode")) {
+        for (Option<?> option : AddedOptions.SCHEMA_CHOICE) {
+            if (options.has(option.toString()) && !options.has("--encode")) {
                 throw new WrongUseException(option + " goes only with --encode");
             }
         }

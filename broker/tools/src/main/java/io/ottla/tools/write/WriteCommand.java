@@ -1,5 +1,11 @@
 package io.ottla.tools.write;
 
+import static io.ottla.option.Option.flag;
+import static io.ottla.option.Option.text;
+
+import io.ottla.option.Option;
+import io.ottla.option.Usage;
+import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.ClientSettings;
 import io.ottla.tools.command.FailedException;
 import io.ottla.tools.command.Options;
@@ -7,7 +13,6 @@ import io.ottla.tools.command.Program;
 import io.ottla.tools.command.TopicPartitions;
 import io.ottla.tools.command.WrongUseException;
 import io.ottla.tools.encode.Drafts;
-import io.ottla.tools.encode.RecordEncoder;
 import io.ottla.tools.encode.Sending;
 import io.ottla.tools.probe.SecurityProbe;
 import io.ottla.tools.registry.LazyRegistry;
@@ -16,10 +21,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -33,43 +36,28 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** The main class of {@code ottla write}. */
 public final class WriteCommand {
-    private static final String HELP = """
-            Usage: ottla write TOPIC [FILE] [OPTION]...
+    private static final List<Option<?>> INPUT = List.of(
+            flag("--keys", "Each line has a key, a tab and a value."),
+            text("--key-separator", "TEXT", "The same, with another separator."),
+            flag("--json", "Each line is a record, such as {\"key\":\"a\",\"value\":{\"id\":17}}."),
+            flag("--plain", "Each line is a value, even if it looks like a record or the topic has a schema."),
+            flag("--tombstones", "Each line is a key, which gets a null value."),
+            flag("--whole", "The whole input is one value, which may be binary."));
 
-            Stores each line of a file or of the standard input as a record, and tells how many were written.
-            It recognises the lines of 'ottla read --json', and copies them with their keys, headers and timestamps.
+    private static final List<Option<?>> RECORDS = List.of(
+            text("--key", "KEY", "The key of all records."),
+            text("--header", "NAME=VALUE", "Adds a header to all records. It may be repeated."),
+            text("--partition", "N", "The partition of all records."),
+            flag(
+                    "--keep-partition",
+                    "Copied records keep their partition. By default, they do so if the topic has as many partitions as their source, and otherwise go by their keys."),
+            flag("--repartition", "Copied records always go by their keys."),
+            flag("--new-timestamps", "Copied records get the present time."),
+            text("--compression", "CODEC", "gzip, snappy, lz4, zstd or none."),
+            flag("--dry-run", "Checks the input, and sends nothing."));
 
-            The input; by default, each line is a value. Empty and blank lines are skipped:
-              --keys                        Each line has a key, a tab and a value.
-              --key-separator TEXT          The same, with another separator.
-              --json                        Each line is a record, such as {"key":"a","value":{"id":17}}.
-              --plain                       Each line is a value, even if it looks like a record or the topic has a schema.
-              --tombstones                  Each line is a key, which gets a null value.
-              --whole                       The whole input is one value, which may be binary.
-
-            The records:
-              --key KEY                     The key of all records.
-              --header NAME=VALUE           Adds a header to all records. It may be repeated.
-              --partition N                 The partition of all records.
-              --keep-partition              Copied records keep their partition. By default, they do so if the topic
-                                            has as many partitions as their source, and otherwise go by their keys.
-              --repartition                 Copied records always go by their keys.
-              --new-timestamps              Copied records get the present time.
-              --compression CODEC           gzip, snappy, lz4, zstd or none.
-              --dry-run                     Checks the input, and sends nothing.
-
-            Schemas:
-              --encode                      Encodes JSON by the subjects TOPIC-value and TOPIC-key.
-              --value-subject NAME          Another subject for the values.
-              --value-version N             A number or 'latest'.
-              --value-message NAME          The message of a Protobuf file.
-              --key-subject NAME            The same three for the keys.
-              --key-version N
-              --key-message NAME
-              --json-form FORM              For Avro: 'plain', or 'avro' for Avro's own JSON.
-
-            The cluster:
-            """;
+    private static final List<Option<?>> SCHEMAS =
+            AddedOptions.withSchemaChoice(flag("--encode", "Encodes JSON by the subjects TOPIC-value and TOPIC-key."));
 
     /** Advice for the options of kcat and rpk. */
     private static final Map<String, String> HABITS = Map.of(
@@ -94,7 +82,7 @@ public final class WriteCommand {
         Program.runOwn(() -> {
             Options options = optionsIn(List.of(args));
             if (options.has("--help")) {
-                System.out.print(HELP + ClientSettings.HELP);
+                System.out.print(Options.help(usage(), "Usage: ottla write TOPIC [FILE] [OPTION]..."));
                 return;
             }
             options.refuseUnknown("ottla write", HABITS);
@@ -106,23 +94,17 @@ public final class WriteCommand {
         });
     }
 
+    private static Usage usage() {
+        return ClientSettings.addTo(new Usage(
+                        "Stores each line of a file or of the standard input as a record, and tells how many were written.",
+                        "It recognises the lines of 'ottla read --json', and copies them with their keys, headers and timestamps.")
+                .section("The input; by default, each line is a value. Empty and blank lines are skipped:", INPUT)
+                .section("The records:", RECORDS)
+                .section("Schemas:", SCHEMAS));
+    }
+
     static Options optionsIn(List<String> arguments) {
-        Set<String> withValue = new HashSet<>(RecordEncoder.OPTIONS);
-        withValue.addAll(List.of("--key-separator", "--key", "--header", "--partition", "--compression"));
-        withValue.addAll(List.of(ClientSettings.SERVERS, ClientSettings.FILE, LazyRegistry.OPTION));
-        Set<String> flags = Set.of(
-                "--help",
-                "--keys",
-                "--json",
-                "--plain",
-                "--tombstones",
-                "--whole",
-                "--keep-partition",
-                "--repartition",
-                "--new-timestamps",
-                "--dry-run",
-                "--encode");
-        return new Options(arguments, flags, withValue, Map.of("-h", "--help"));
+        return new Options(usage(), arguments);
     }
 
     private static void write(String topic, Options options) throws IOException {

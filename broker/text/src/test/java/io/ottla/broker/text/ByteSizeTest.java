@@ -1,4 +1,4 @@
-package io.ottla.broker.cli;
+package io.ottla.broker.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,9 +1,8 @@
-package io.ottla.tools.read;
+package io.ottla.broker.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.tools.command.WrongUseException;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,7 +64,7 @@ class TimesTest {
             """)
     void anUnclearTimeIsRefusedWithItsCause(String typed, String cause) {
         assertThatThrownBy(() -> Times.parse("--since", typed, NOW))
-                .isInstanceOf(WrongUseException.class)
+                .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("--since '" + typed + "'")
                 .hasMessageContaining(cause);
     }

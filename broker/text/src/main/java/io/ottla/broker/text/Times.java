@@ -1,6 +1,5 @@
-package io.ottla.tools.read;
+package io.ottla.broker.text;
 
-import io.ottla.tools.command.WrongUseException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -20,8 +19,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads a point in time as people type it. A text with two meanings is refused. */
-final class Times {
+/** Reads points in time and durations as people type them. A text with two meanings is refused. */
+public final class Times {
     private static final String EXAMPLES =
             "write it like 15m, 2h, yesterday, 14:30, 2030-01-31 or '2030-01-31 14:30 UTC'";
 
@@ -30,7 +29,7 @@ final class Times {
     private static final Pattern CLOCK = Pattern.compile("(?i)(?:^|[ T_]|, ?)(?:at )?(?<hour>\\d\\d?)"
             + "(?::(?<minute>\\d\\d)(?::(?<second>\\d\\d)(?:[.,](?<fraction>\\d{1,9}))?)?|(?= ?[ap]\\.?m))"
             + "(?: ?(?<half>[ap])\\.?m\\.?(?![a-z]))?"
-            + "(?: ?(?<offset>(?:UTC|GMT)?[+-]\\d\\d?(?::?\\d\\d)?|Z\\b))?");
+            + "(?: ?(?<offset>(?:UTC|GMT)?[+-]\\d\\d?(?::?\\d\\d){0,2}|(?:Z|UTC)\\b)(?:\\[[\\w/+-]+])?)?");
     private static final Pattern ZONE = Pattern.compile("(?:^| )((?i:UTC|GMT)|[A-Z][a-z]+/[\\w/+-]+)(?= |$)");
     private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})([-/.]?)(\\d\\d?)\\2(\\d\\d?)");
     private static final Pattern YEAR_LAST = Pattern.compile("(\\d\\d?)([-/.]) ?(\\d\\d?)\\2 ?(\\d{4})");
@@ -51,9 +50,11 @@ final class Times {
     /**
      * Returns milliseconds since 1970.
      *
+     * @param option begins the message about a wrong text; empty if the caller names the option
      * @param now its zone applies to a text without one
+     * @throws IllegalArgumentException with a message for the user
      */
-    static long parse(String option, String typed, ZonedDateTime now) {
+    public static long parse(String option, String typed, ZonedDateTime now) {
         Times times = new Times(option, typed, now);
         try {
             return Math.max(0, times.parse(typed.replaceAll("\\h+", " ").strip()));
@@ -62,8 +63,21 @@ final class Times {
         }
     }
 
+    /**
+     * Reads a duration such as 30s, 1h30m or 7d. "M" is refused, since it may mean months.
+     *
+     * @throws IllegalArgumentException unless the text is a duration above 0
+     */
+    public static long durationMs(String typed) {
+        long ms = spanMs(typed.strip()).orElse(0);
+        if (ms == 0) {
+            throw new IllegalArgumentException("'" + typed + "' is no duration above 0, such as 30s, 5m, 1h30m or 7d");
+        }
+        return ms;
+    }
+
     /** Words a time for a message, in a form that {@link #parse} takes. */
-    static String shown(long timeMs, ZoneId zone) {
+    public static String shown(long timeMs, ZoneId zone) {
         return DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss xxx", Locale.ROOT)
                 .format(Instant.ofEpochMilli(timeMs).atZone(zone));
     }
@@ -208,7 +222,7 @@ final class Times {
         return Integer.parseInt(matcher.group(group));
     }
 
-    private WrongUseException wrong(String problem) {
-        return new WrongUseException(option + " '" + typed + "' " + problem);
+    private IllegalArgumentException wrong(String problem) {
+        return new IllegalArgumentException((option + " '" + typed + "' " + problem).strip());
     }
 }
