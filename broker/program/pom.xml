@@ -101,6 +101,19 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The table of commands. -->
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}/bin/launcher</directory>
+        <includes>
+          <include>commands</include>
+        </includes>
+        <targetPath>io/ottla/broker/cli</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <!-- Removes the libraries of earlier builds, so that no old version stays on the class path. -->
       <plugin>

@@ -64,6 +64,10 @@ final class ApplyProgram extends ClientCommand {
         }
     }
 
+    ApplyProgram(PrintStream out, PrintStream err) {
+        this(System.in, out, err);
+    }
+
     ApplyProgram(InputStream in, PrintStream out, PrintStream err) {
         super(out, err);
         this.in = in;

@@ -47,6 +47,10 @@ final class CertificatesProgram extends Command {
 
     private final String machine;
 
+    CertificatesProgram(PrintStream out, PrintStream err) {
+        this(System.getProperty("ottla.machine", ""), out, err);
+    }
+
     CertificatesProgram(String machine, PrintStream out, PrintStream err) {
         super(out, err);
         this.machine = machine;

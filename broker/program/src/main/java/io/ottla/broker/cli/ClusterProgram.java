@@ -81,6 +81,10 @@ final class ClusterProgram extends Command {
     /** The port in use that has kept the cluster from its default ports. */
     private OptionalInt avoidedPort = OptionalInt.empty();
 
+    ClusterProgram(PrintStream out, PrintStream err) {
+        this(launcher(), System.in, out, err);
+    }
+
     ClusterProgram(Path launcher, InputStream in, PrintStream out, PrintStream err) {
         super(out, err);
         this.launcher = launcher;

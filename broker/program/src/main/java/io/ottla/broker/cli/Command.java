@@ -8,6 +8,7 @@ import io.ottla.terminal.Colour;
 import io.ottla.terminal.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -17,7 +18,7 @@ import picocli.CommandLine.ParameterException;
 
 /**
  * The frame of a command. It parses the arguments, prints help and errors, and chooses the exit code. A subclass gives
- * the options and does the work, and has a line in {@link Commands}.
+ * the options and does the work, and has a row in {@code bin/launcher/commands}.
  */
 abstract class Command {
     final PrintStream out;
@@ -44,6 +45,11 @@ abstract class Command {
     /** Returns the usage whose help the user gets, by the word after the command's name. */
     Usage explained(Usage command, String word) {
         return command.steps().getOrDefault(word, command);
+    }
+
+    /** The script {@code bin/ottla}, which passes its own path to the commands that run it. */
+    static Path launcher() {
+        return Path.of(System.getProperty("ottla.launcher", "bin/ottla"));
     }
 
     /** True if one of these options is among arguments that are not parsed yet. */

@@ -27,11 +27,10 @@ final class FormatProgram extends Command {
     }
 
     /** Turns off the log of this process. The command reports an unusable folder, and log lines would repeat that. */
-    static FormatProgram withoutLog(PrintStream out, PrintStream err) {
+    static void turnOffLog() {
         if (LoggerFactory.getLogger("io.ottla") instanceof Logger own) {
             own.setLevel(Level.OFF);
         }
-        return new FormatProgram(out, err);
     }
 
     @Override

@@ -77,6 +77,10 @@ final class InitProgram extends Command {
     private final ProfileStore profiles;
     private final Instant now;
 
+    InitProgram(PrintStream out, PrintStream err) {
+        this(ProfileProgram.usualStore(), Instant.now(), out, err);
+    }
+
     InitProgram(ProfileStore profiles, Instant now, PrintStream out, PrintStream err) {
         super(out, err);
         this.profiles = profiles;

@@ -16,20 +16,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Prints the names of a cluster's topics, groups, users or brokers, or of the findings, for the completion in shells. It is no command for users. */
+/** Prints the names of a cluster's topics, groups, users or brokers, of the findings, or of a command's steps, for the completion in shells. It is no command for users. */
 final class NamesProgram extends ClientCommand {
     /** The user's shell waits meanwhile. */
     private static final int ANSWER_TIMEOUT_MS = 3_000;
 
     private static final Option<Things> KIND =
             Option.argument("KIND", Things.class, "").required();
+    private static final Option<String> COMMAND = Option.argument("COMMAND", String.class, "");
 
     private enum Things {
         TOPICS,
         GROUPS,
         USERS,
         BROKERS,
-        FINDINGS
+        FINDINGS,
+        STEPS
     }
 
     NamesProgram(PrintStream out, PrintStream err) {
@@ -38,11 +40,17 @@ final class NamesProgram extends ClientCommand {
 
     @Override
     Usage usage(String name) {
-        return client().with(KIND).parser(parser -> parser.caseInsensitiveEnumValuesAllowed(true));
+        return client().with(KIND, COMMAND).parser(parser -> parser.caseInsensitiveEnumValuesAllowed(true));
     }
 
     @Override
     int execute(Arguments parsed) throws IOException {
+        if (parsed.get(KIND) == Things.STEPS) {
+            String name = parsed.valueOr(COMMAND, "");
+            Commands.named(name, out, err)
+                    .ifPresent(command -> command.usage(name).steps().keySet().forEach(this::say));
+            return ExitCode.OK;
+        }
         try (var client = new CommandClient(new Connector(security(parsed), ANSWER_TIMEOUT_MS), addresses(parsed))) {
             List<String> names = switch (parsed.get(KIND)) {
                 case TOPICS ->
@@ -59,6 +67,7 @@ final class NamesProgram extends ClientCommand {
                             .map(broker -> Integer.toString(broker.nodeId()))
                             .toList();
                 case FINDINGS -> Stream.of(Kind.values()).map(Kind::id).toList();
+                case STEPS -> List.of();
             };
             // A name with a control code cannot be typed, and with "?" in its place it would be another name.
             names.stream()

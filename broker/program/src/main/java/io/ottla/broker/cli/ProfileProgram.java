@@ -33,10 +33,18 @@ final class ProfileProgram extends Command {
     private final ProfileStore store;
     private final Optional<String> ofVariable;
 
+    ProfileProgram(PrintStream out, PrintStream err) {
+        this(usualStore(), System.getenv(), out, err);
+    }
+
     ProfileProgram(ProfileStore store, Map<String, String> variables, PrintStream out, PrintStream err) {
         super(out, err);
         this.store = store;
         this.ofVariable = Optional.ofNullable(variables.get(VARIABLE)).filter(name -> !name.isEmpty());
+    }
+
+    static ProfileStore usualStore() {
+        return new ProfileStore(Path.of(System.getProperty("ottla.profiles", "profiles")), launcher());
     }
 
     @Override

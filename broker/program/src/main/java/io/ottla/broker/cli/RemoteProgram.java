@@ -37,7 +37,7 @@ final class RemoteProgram extends ClientCommand {
         }
         String[] rest = Arrays.copyOfRange(args, 1, args.length);
         rest[0] = args[0] + " " + RESTORE;
-        return new RestoreProgram(System.getenv(), out, err).run(rest);
+        return new RestoreProgram(out, err).run(rest);
     }
 
     @Override

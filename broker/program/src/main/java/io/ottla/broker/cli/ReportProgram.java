@@ -53,6 +53,10 @@ final class ReportProgram extends ClientCommand {
 
     private final LocalParts local;
 
+    ReportProgram(PrintStream out, PrintStream err) {
+        this(LocalParts.ofThisProcess(), out, err);
+    }
+
     ReportProgram(LocalParts local, PrintStream out, PrintStream err) {
         super(out, err);
         this.local = local;

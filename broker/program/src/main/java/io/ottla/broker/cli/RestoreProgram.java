@@ -36,6 +36,10 @@ final class RestoreProgram extends ClientCommand {
 
     private final Map<String, String> variables;
 
+    RestoreProgram(PrintStream out, PrintStream err) {
+        this(System.getenv(), out, err);
+    }
+
     RestoreProgram(Map<String, String> variables, PrintStream out, PrintStream err) {
         super(out, err);
         this.variables = variables;

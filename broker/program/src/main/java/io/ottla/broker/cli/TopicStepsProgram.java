@@ -41,9 +41,10 @@ final class TopicStepsProgram extends ShortForm {
         super(out, err);
     }
 
-    /** False for the arguments of {@link TopicsProgram}, which begin with an option. */
-    static boolean takes(String[] args) {
-        return args.length > 1 && !args[1].startsWith("-");
+    /** Arguments that begin with an option are those of {@link TopicsProgram}. */
+    @Override
+    int run(String... args) {
+        return args.length > 1 && !args[1].startsWith("-") ? super.run(args) : new TopicsProgram(out, err).run(args);
     }
 
     @Override

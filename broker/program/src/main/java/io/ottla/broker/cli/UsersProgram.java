@@ -37,6 +37,10 @@ final class UsersProgram extends ShortForm {
 
     private final InputStream in;
 
+    UsersProgram(PrintStream out, PrintStream err) {
+        this(System.in, out, err);
+    }
+
     UsersProgram(InputStream in, PrintStream out, PrintStream err) {
         super(out, err);
         this.in = in;

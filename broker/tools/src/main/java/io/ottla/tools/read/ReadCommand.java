@@ -42,7 +42,7 @@ public final class ReadCommand {
             text(
                     "--format",
                     "TEMPLATE",
-                    "Such as '{time} {key}\\t{value.total}'. The fields are {topic} {partition} {offset} {timestamp} {time} {key} {value} {headers} {header.NAME} {key.FIELD} {value.FIELD}, also with :hex :base64 :size or :int."),
+                    "Such as '{time} {key}\\t{value.total}'. The fields are {topic} {partition} {offset} {timestamp} {time} {key} {value} {headers} {header.NAME}%n{key.FIELD} {value.FIELD}, also with :hex :base64 :size or :int."),
             flag("--no-newline", "Adds no line feed after each record."),
             flag("--raw", "Decodes no schemas."));
 
