@@ -132,7 +132,7 @@ final class ResourceReader {
             if ((key + value).getBytes(UTF_8).length > Short.MAX_VALUE) {
                 throw field.wrong("this setting is too long for the protocol");
             }
-            values.put(key, value);
+            values.put(key, SettingUnits.plainIfValid(key, value));
         });
         return values;
     }

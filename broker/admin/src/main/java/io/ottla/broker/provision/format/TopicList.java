@@ -54,6 +54,7 @@ public final class TopicList {
         Map<String, String> keys = new LinkedHashMap<>();
         Optional.ofNullable(parts.group(4)).ifPresent(policy -> keys.put("cleanup.policy", policy));
         OPTION.matcher(entry).results().forEach(option -> keys.put(option.group(2), option.group(3)));
+        keys.replaceAll(SettingUnits::plainIfValid);
         Optional<Map<String, String>> config = keys.isEmpty() ? Optional.empty() : Optional.of(keys);
         return new Declared.Topic(place, name, count(parts.group(2)), count(parts.group(3)), config);
     }

@@ -111,6 +111,12 @@ class ActionsTest {
         assertAnswer(user.apply(action, "{'name':'" + name + "','value':null}"), 200, "'before':'54321'");
     }
 
+    @Test
+    void timesAndSizesMayHaveUnits() throws Exception {
+        assertAnswer(user.preview("topics/t/settings", "{'name':'segment.ms','value':'2h'}"), 200, "'value':'7200000'");
+        assertAnswer(user.preview("topics", "{'name':'u','settings':{'retention.bytes':'10GB'}}"), 200, "'retention.bytes':'10000000000'");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             topics               | name=u                                  | 400 | must be a JSON object

@@ -11,6 +11,7 @@ import io.ottla.broker.observe.console.schema.OwnRegistry;
 import io.ottla.broker.observe.console.setting.Configured;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
+import io.ottla.broker.provision.offset.RefusedChangeException;
 import io.ottla.broker.security.audit.Actor;
 import io.ottla.broker.security.audit.AuditLine;
 import io.ottla.broker.security.sasl.PasswordLogin;
@@ -47,7 +48,11 @@ public record Actions(
     public JsonObject preview(Route route, Body wish) throws IOException, Refusal {
         Action action = at(route);
         Fields fields = Fields.of(wish);
-        return marked(action.preview(fields), action, fields).put(APPLIED, false);
+        try {
+            return marked(action.preview(fields), action, fields).put(APPLIED, false);
+        } catch (RefusedChangeException e) {
+            throw Refusal.of(e);
+        }
     }
 
     private JsonObject marked(JsonObject answer, Action action, Fields fields) throws Refusal {
@@ -85,6 +90,9 @@ public record Actions(
         } catch (Refusal e) {
             logFailure(route, caller, e);
             throw e;
+        } catch (RefusedChangeException e) {
+            logFailure(route, caller, e);
+            throw Refusal.of(e);
         } catch (IOException e) {
             logFailure(route, caller, e);
             throw new IOException(e.getMessage() + ". The change may have been made: look before you try again", e);

@@ -3,6 +3,7 @@ package io.ottla.broker.observe.console.action;
 import io.ottla.broker.observe.console.request.Fields;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.provision.offset.IdleGroup;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import io.ottla.broker.observe.console.setting.Configured;
 import io.ottla.broker.observe.console.setting.Setting;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.provision.format.SettingUnits;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
@@ -41,8 +42,9 @@ record SettingChange(ClusterClient client, Configured owner) implements Action {
         if (!fields.names().contains("value")) {
             throw Refusal.wrong("value must be a text, or null to remove the setting");
         }
-        String value = fields.textOrNull("value");
+        String typed = fields.textOrNull("value");
         Setting setting = changeable(fields.text("name"));
+        String value = typed == null ? null : withoutUnit(setting.name(), typed);
         if (fields.names().contains("before") && !Objects.equals(fields.textOrNull("before"), setting.value())) {
             throw new Refusal(Refusal.CONFLICT, setting.name() + " has changed since the preview: make a new one");
         }
@@ -70,5 +72,13 @@ record SettingChange(ClusterClient client, Configured owner) implements Action {
                             : " cannot change while the broker runs: change its file, and restart it"));
         }
         return setting;
+    }
+
+    static String withoutUnit(String name, String value) throws Refusal {
+        try {
+            return SettingUnits.plain(name, value);
+        } catch (IllegalArgumentException wrong) {
+            throw new Refusal(Refusal.BAD_MESSAGE, wrong.getMessage());
+        }
     }
 }

@@ -29,7 +29,7 @@ record TopicCreation(ClusterClient client) implements Action {
         Fields settings = fields.object("settings");
         Map<String, String> configs = new LinkedHashMap<>();
         for (String name : settings.names()) {
-            configs.put(name, settings.text(name));
+            configs.put(name, SettingChange.withoutUnit(name, settings.text(name)));
         }
         return new Topics.NewTopic(
                 fields.text("name"),

@@ -8,6 +8,7 @@ import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.broker.peer.client.RecordDeletions;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.provision.offset.TopicLogs;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.ConfigResource;

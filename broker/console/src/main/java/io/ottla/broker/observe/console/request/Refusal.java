@@ -1,7 +1,7 @@
 package io.ottla.broker.observe.console.request;
 
 import io.ottla.broker.peer.client.Reply;
-import io.ottla.wire.api.ErrorCode;
+import io.ottla.broker.provision.offset.RefusedChangeException;
 
 /** Thrown when the console refuses a request or cannot answer it. The user gets the message. */
 public final class Refusal extends Exception {
@@ -39,16 +39,22 @@ public final class Refusal extends Exception {
     /** Returns a broker's answer, or throws a refusal if it is an error. */
     public static <T> T check(String subject, Reply<T> reply) throws Refusal {
         if (!reply.isOk()) {
-            throw of(statusOf(reply.error()), subject, reply);
+            throw new Refusal(statusOf(RefusedChangeException.Kind.of(reply)), subject + ": " + reply.reason());
         }
         return reply.value();
     }
 
-    private static int statusOf(ErrorCode error) {
-        return switch (error) {
-            case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, GROUP_ID_NOT_FOUND -> 404;
-            case TOPIC_ALREADY_EXISTS, NON_EMPTY_GROUP, UNKNOWN_MEMBER_ID -> CONFLICT;
-            default -> error.isRetriable() ? UNAVAILABLE : BAD_MESSAGE;
+    public static Refusal of(RefusedChangeException refusal) {
+        return new Refusal(statusOf(refusal.kind()), refusal.getMessage());
+    }
+
+    private static int statusOf(RefusedChangeException.Kind kind) {
+        return switch (kind) {
+            case FORBIDDEN -> FORBIDDEN;
+            case NOT_FOUND -> 404;
+            case CONFLICT -> CONFLICT;
+            case UNAVAILABLE -> UNAVAILABLE;
+            case REJECTED -> BAD_MESSAGE;
         };
     }
 

@@ -1,6 +1,5 @@
-package io.ottla.broker.observe.console.action;
+package io.ottla.broker.provision.offset;
 
-import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.broker.peer.client.GroupOffsets;
@@ -8,6 +7,7 @@ import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.MissingApiException;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.provision.offset.RefusedChangeException.Kind;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -21,24 +21,24 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** A group without members, at its coordinator. If a member joins meanwhile, the coordinator refuses new offsets. */
-record IdleGroup(GroupOffsets group) {
+public record IdleGroup(GroupOffsets group, String type) {
     private static final List<String> TYPES = List.of("classic", "consumer", "share", "streams");
 
     /** A type may be turned off, and only classic groups may have an empty id. */
     private static final Set<ErrorCode> OF_OTHER_TYPE =
             Set.of(ErrorCode.GROUP_ID_NOT_FOUND, ErrorCode.UNSUPPORTED_VERSION, ErrorCode.INVALID_GROUP_ID);
 
-    static IdleGroup find(BrokerCalls client, String id) throws IOException, Refusal {
-        int coordinator = Refusal.check("group " + id, Groups.coordinatorOf(client, id));
+    public static IdleGroup find(BrokerCalls client, String id) throws IOException {
+        int coordinator = RefusedChangeException.check("group " + id, Groups.coordinatorOf(client, id));
         Groups.Listed listed = describe(client, coordinator, id);
         if (!listed.isEmpty()) {
-            throw new Refusal(Refusal.CONFLICT, "group " + id + " has members: stop its consumers first");
+            throw new RefusedChangeException(Kind.CONFLICT, "group " + id + " has members: stop its consumers first");
         }
-        return new IdleGroup(new GroupOffsets(client, coordinator, id, listed.isShare()));
+        return new IdleGroup(new GroupOffsets(client, coordinator, id, listed.isShare()), listed.type());
     }
 
     /** Tries each type of group. ListGroups would tell the type, but its response has all groups of the coordinator. */
-    private static Groups.Listed describe(BrokerCalls client, int coordinator, String id) throws IOException, Refusal {
+    private static Groups.Listed describe(BrokerCalls client, int coordinator, String id) throws IOException {
         GroupMembers members = new GroupMembers(client, coordinator, assignment -> Optional.empty());
         for (String type : TYPES) {
             Reply<GroupMembers.Group> reply;
@@ -51,24 +51,26 @@ record IdleGroup(GroupOffsets group) {
                     || (reply.isOk() && reply.value().state().equalsIgnoreCase("dead"));
             if (!isOfOtherType) {
                 return new Groups.Listed(
-                        id, type, Refusal.check("group " + id, reply).state());
+                        id,
+                        type,
+                        RefusedChangeException.check("group " + id, reply).state());
             }
         }
-        throw Refusal.notFound("there is no group " + id);
+        throw new RefusedChangeException(Kind.NOT_FOUND, "there is no group " + id);
     }
 
     /** The group's offsets in the topics that the user may see. */
-    Map<TopicPartition, Long> offsets() throws IOException, Refusal {
+    public Map<TopicPartition, Long> offsets() throws IOException {
         Map<Uuid, String> names = new HashMap<>();
         Topics.all(group.brokers()).topics().forEach(topic -> names.put(topic.topicId(), topic.name()));
         // The offsets of an open transaction are not final, so a preview cannot show them.
         var reply = group.read(true);
         if (reply.error() == ErrorCode.UNSTABLE_OFFSET_COMMIT) {
-            throw new Refusal(
-                    Refusal.CONFLICT, title() + " has offsets in an open transaction: wait until it ends or times out");
+            throw new RefusedChangeException(
+                    Kind.CONFLICT, title() + " has offsets in an open transaction: wait until it ends or times out");
         }
         Map<TopicPartition, Long> offsets = new TreeMap<>();
-        for (GroupOffsets.Offset offset : Refusal.check(title(), reply)) {
+        for (GroupOffsets.Offset offset : RefusedChangeException.check(title(), reply)) {
             if (offset.next() >= 0) {
                 offset.named(names::get).ifPresent(name -> offsets.put(name, offset.next()));
             }
@@ -77,21 +79,21 @@ record IdleGroup(GroupOffsets group) {
     }
 
     /** Stores new offsets, and refuses unless each was stored. The refusal says how many were. */
-    void store(Collection<OffsetStep> steps) throws IOException, Refusal {
+    void store(Collection<OffsetStep> steps) throws IOException {
         var offsets =
                 steps.stream().map(step -> new GroupOffsets.Offset(step.partition(), step.topicId(), step.to(), ""));
         GroupOffsets.Stored stored = group.store(offsets.toList());
-        Refusal.check(title(), stored.whole());
+        RefusedChangeException.check(title(), stored.whole());
         long confirmed = stored.partitions().stream().filter(Reply::isOk).count();
         String subject = "the coordinator has confirmed " + confirmed + " of "
                 + stored.partitions().size() + " offsets";
         for (Reply<Void> outcome : stored.partitions()) {
-            Refusal.check(subject, Reply.of(outcome.error().code(), null));
+            RefusedChangeException.check(subject, Reply.of(outcome.error().code(), null));
         }
     }
 
-    void delete() throws IOException, Refusal {
-        Refusal.check(title(), Groups.delete(group.brokers(), group.coordinator(), group.groupId()));
+    public void delete() throws IOException {
+        RefusedChangeException.check(title(), Groups.delete(group.brokers(), group.coordinator(), group.groupId()));
     }
 
     private String title() {
