@@ -1,5 +1,6 @@
 package io.ottla.compat.distribution;
 
+import java.nio.charset.Charset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.tool.ToolResult;
@@ -77,6 +78,8 @@ class ProfileArgumentsTest {
         "topics create a -p 2,                   topics create PROD a -p 2",
         "topics --profile qa --json list,        topics list @q:1 --json",
         "topics --bootstrap-server x:1 list,     topics list @x:1",
+        "groups --profile qa reset g --to 2h,    groups reset @q:1 g --to 2h",
+        "groups --group list --reset-offsets,    PROD --group list --reset-offsets",
         "topics --topic create --describe,       PROD --topic create --describe",
         "kafka-topics list,                      PROD list",
         "users add @ann --profile qa,            users add @q:1 @ann",
@@ -157,6 +160,21 @@ class ProfileArgumentsTest {
 
         assertThat(arguments("topics --list")).isEqualTo("@localhost:9092 --list");
         assertThat(arguments("kafka-log-dirs --describe")).isEqualTo("@localhost:9092 --describe");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8", "UTF-16LE"})
+    void withoutAProfileTheAddressComesFromTheClientsFile(String encoding) throws IOException {
+        Files.delete(profiles);
+        String text = Character.toString(0xfeff) + "bootstrap.servers = x\\:1, y:2\r\n#bootstrap.servers=z:3\r\n";
+        Path own = Files.writeString(home.resolve("own"), text, Charset.forName(encoding));
+
+        assertThat(arguments("topics --list --command-config " + own)).startsWith("@x:1,y:2 --list");
+        assertThat(arguments("consume --consumer.config=" + own)).startsWith("@x:1,y:2 ");
+        assertThat(arguments("configs --command-config " + home.resolve("login"))).startsWith("@localhost:9092 ");
+        // Ottla's own commands read the file themselves.
+        assertThat(arguments("topics list --command-config " + own)).isEqualTo("topics list --command-config " + own);
+        assertThat(arguments("groups --list --json --command-config " + own)).doesNotContain("@");
     }
 
     @ParameterizedTest

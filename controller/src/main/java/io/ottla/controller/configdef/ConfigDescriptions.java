@@ -46,7 +46,8 @@ public final class ConfigDescriptions {
 
     private ConfigDescription ofBroker(String name, String value, boolean ofThis) {
         Optional<ConfigKey> key = brokerKey(name);
-        boolean sensitive = sensitive(key);
+        // "ottla users" reads this key, to tell if a removed user's connections end.
+        boolean sensitive = sensitive(key) && !name.endsWith(OttlaConfigKeys.SCRAM_DISCONNECT);
         List<ConfigDescription.Synonym> synonyms = broker.synonyms(name, sensitive).stream()
                 .filter(synonym -> ofThis || synonym.source() == ConfigSource.DYNAMIC_DEFAULT_BROKER)
                 .map(synonym -> new ConfigDescription.Synonym(

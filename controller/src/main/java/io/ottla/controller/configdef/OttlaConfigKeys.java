@@ -6,6 +6,9 @@ import java.util.stream.Stream;
 
 /** The keys of topics and groups that Kafka lacks. They are internal, so DescribeConfigs shows them only where they are set. */
 public final class OttlaConfigKeys {
+    /** A key of brokers, which may have a listener's prefix. */
+    public static final String SCRAM_DISCONNECT = "ottla.scram.disconnect.enable";
+
     /** Of a topic, a long: how long consumers have to wait for a record after it was appended. */
     public static final String DELIVERY_DELAY_MS = "ottla.delivery.delay.ms";
 

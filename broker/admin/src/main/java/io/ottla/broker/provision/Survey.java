@@ -12,6 +12,7 @@ import io.ottla.broker.peer.client.ScramCredentials;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.provision.format.Export;
 import io.ottla.broker.provision.plan.AclRisks;
+import io.ottla.broker.provision.plan.Alteration;
 import io.ottla.broker.provision.plan.Change;
 import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.provision.plan.Found;
@@ -80,6 +81,10 @@ public final class Survey {
                                 .map(refusal -> "the authorizer may refuse or ignore an ACL: " + refusal.text())
                                 .distinct()
                                 .toList()));
+    }
+
+    public Plan planToAlter(Alteration alteration) throws IOException {
+        return alteration.plan(toMatch(alteration.names()));
     }
 
     private List<Problem> refusalsOfHosts(Plan plan) throws IOException {

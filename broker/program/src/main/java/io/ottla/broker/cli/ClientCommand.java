@@ -4,14 +4,19 @@ import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.config.PropertiesFile;
+import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.option.Arguments;
 import io.ottla.option.Option;
 import io.ottla.option.Usage;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The common parts of the commands that ask a running cluster. The launcher turns a profile into their options. */
 abstract class ClientCommand extends Command {
@@ -20,7 +25,7 @@ abstract class ClientCommand extends Command {
                     "HOST:PORT",
                     ClientCommand::server,
                     "Brokers of the cluster, separated by commas. By default, those of the profile"
-                            + " in use, or else localhost:9092.")
+                            + " in use, or of --command-config, or else localhost:9092.")
             .commaSeparated();
     static final Option<Path> COMMAND_CONFIG =
             Option.path("--command-config", "FILE", "A client's settings for TLS and the login, as for Kafka's tools.");
@@ -29,6 +34,7 @@ abstract class ClientCommand extends Command {
     private static final Option<String> PROFILE = Option.of(
             "--profile", "NAME", ClientCommand::refuseProfile, "Takes the address and the login from this profile.");
 
+    private static final String SERVERS_KEY = "bootstrap.servers";
     private static final List<Endpoint> DEFAULT_SERVERS = List.of(new Endpoint("localhost", 9092));
 
     ClientCommand(PrintStream out, PrintStream err) {
@@ -56,10 +62,27 @@ abstract class ClientCommand extends Command {
     }
 
     static List<PeerAddress> addresses(Arguments parsed) {
-        List<Endpoint> servers = parsed.valueOr(SERVERS, DEFAULT_SERVERS);
+        List<Endpoint> servers = parsed.value(SERVERS)
+                .or(() -> parsed.value(COMMAND_CONFIG).flatMap(ClientCommand::serversIn))
+                .orElse(DEFAULT_SERVERS);
         return servers.stream()
                 .map(each -> new PeerAddress(each.host(), each.port()))
                 .toList();
+    }
+
+    /** Leaves a pipe alone, since the login is read from it. */
+    private static Optional<List<Endpoint>> serversIn(Path file) {
+        String servers =
+                Files.isRegularFile(file) ? PropertiesFile.read(file).values().getOrDefault(SERVERS_KEY, "") : "";
+        try {
+            return Optional.of(Stream.of(servers.split(",", -1))
+                            .filter(text -> !text.isBlank())
+                            .map(ClientCommand::server)
+                            .toList())
+                    .filter(all -> !all.isEmpty());
+        } catch (IllegalArgumentException wrong) {
+            throw new SettingsException(file + ": " + SERVERS_KEY + ": " + wrong.getMessage());
+        }
     }
 
     /** The arguments that lead an advised command to this cluster. A command with an address ignores the profile. */

@@ -1,6 +1,7 @@
 package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.listing.GroupListing;
+import io.ottla.broker.cli.listing.GroupReport;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.option.Arguments;
@@ -33,6 +34,6 @@ final class GroupsProgram extends ListingCommand {
         List<String> ids = parsed.all(GROUP);
         GroupListing listing = new GroupListing(brokers, ClientClock.REAL);
         var groups = ids.isEmpty() || parsed.has(ALL_GROUPS) ? listing.all() : listing.named(ids);
-        return describes ? listing.describe(groups) : listing.list(groups);
+        return describes ? GroupReport.detailsJson(listing.describe(groups)) : listing.list(groups);
     }
 }

@@ -9,6 +9,7 @@ import io.ottla.broker.mirror.report.MirrorPlan;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.text.ShellWord;
+import io.ottla.broker.text.Times;
 import io.ottla.option.Arguments;
 import io.ottla.option.Option;
 import io.ottla.option.Usage;
@@ -46,7 +47,7 @@ final class MirrorProgram extends ClientCommand {
             "--quiet-seconds",
             "SECONDS",
             MirrorProgram::seconds,
-            "How long the source must get no records; " + QUIET_SECONDS + " by default.");
+            "How long the source must get no records, in seconds or with a unit; " + QUIET_SECONDS + " by default.");
     private static final Option<Boolean> NOW =
             Option.flag("--now", "After a disaster: does not wait, and says what is lost.");
     private static final Option<Boolean> PREPARE =
@@ -85,10 +86,7 @@ final class MirrorProgram extends ClientCommand {
     }
 
     private static Long seconds(String text) {
-        if (!text.matches("\\d{1,6}")) {
-            throw new IllegalArgumentException("'" + text + "' is not a whole number of seconds");
-        }
-        return Long.valueOf(text);
+        return text.matches("\\d{1,6}") ? Long.parseLong(text) : Math.ceilDiv(Times.durationMs(text), 1_000);
     }
 
     @Override

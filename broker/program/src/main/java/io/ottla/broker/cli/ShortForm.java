@@ -13,6 +13,9 @@ import java.util.List;
 
 /** The frame of a command with a word for each everyday task, such as {@code ottla topics create}. */
 abstract class ShortForm extends ClientCommand {
+    static final Option<Boolean> DRY_RUN =
+            Option.flag("--dry-run", "Shows the change and its harms, and changes nothing.");
+
     private static final Option<Boolean> FORCE = Option.flag(Outcome.FORCE, "");
     private static final List<Highlight> NOTES = List.of(Highlight.of(Colour.YELLOW, "^Note:"));
 
@@ -53,12 +56,13 @@ abstract class ShortForm extends ClientCommand {
 
     /** Prints what was changed, also if a later request has failed. */
     final int change(Arguments parsed, Work work) throws InterruptedException {
-        Outcome outcome = new Outcome(parsed.has(FORCE));
+        Outcome outcome = new Outcome(parsed.has(FORCE), parsed.has(DRY_RUN));
         try (CommandClient client = connect(parsed)) {
             work.on(client, outcome);
         } catch (IOException e) {
             outcome.problem(String.valueOf(e.getMessage()));
         }
+        outcome.table().ifPresent(output::table);
         output.text(
                 outcome.changes().stream().map(Outcome.Done::text).toList(),
                 outcome.isSuccess() ? List.of(Highlight.of(Colour.GREEN, "^\\w+")) : List.of());

@@ -17,13 +17,13 @@ import io.ottla.terminal.Highlight;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
 
-/** The commands {@code ottla topics create}, {@code delete}, {@code list} and {@code describe}. */
+/** The commands {@code ottla topics create}, {@code alter}, {@code delete}, {@code list} and {@code describe}. */
 final class TopicStepsProgram extends ShortForm {
     private static final Option<List<String>> NAMES = Option.words("NAME...", "The names of the topics.");
     private static final Option<Integer> PARTITIONS = Option.integer(
@@ -34,6 +34,8 @@ final class TopicStepsProgram extends ShortForm {
             .orShort("-r");
     private static final Option<Boolean> IF_NOT_EXISTS =
             Option.flag("--if-not-exists", "Leaves a topic that exists as it is.");
+    private static final Option<List<String>> UNSET =
+            Option.text("--unset", "KEY", "Returns a setting to its default.").commaSeparated();
     private static final Option<Boolean> INTERNAL =
             Option.flag("--internal", "Also lists the topics of the coordinators.");
 
@@ -51,13 +53,21 @@ final class TopicStepsProgram extends ShortForm {
     Usage usage(String name) {
         Usage create = step(
                         "Creates topics, and waits until their leaders serve clients.",
-                        "Example: ottla topics create orders -p 6 retention.ms=86400000")
+                        "Example: ottla topics create orders -p 6 retention.ms=7d")
                 .with(Option.words("NAME... [KEY=VALUE...]", "The names, and the settings for all of these topics."))
                 .with(PARTITIONS, REPLICAS, IF_NOT_EXISTS);
+        Usage alter = step(
+                        "Changes settings of topics, or adds partitions. Other settings stay as they are.",
+                        "Example: ottla topics alter orders retention.ms=30d retention.bytes=10GB")
+                .with(Option.words(
+                        "NAME... [KEY=VALUE...]", "The names, and the new settings for all of these topics."))
+                .with(PARTITIONS.describedAs("The new number of partitions, in all."), UNSET, DRY_RUN)
+                .with(force("Also makes a change that deletes records, moves keys or weakens a guarantee."));
         Usage delete = step("Deletes topics. A name is never a pattern.")
                 .with(NAMES, force("Also deletes a topic that has records."));
-        return steps("Creates, deletes, lists and describes topics.")
+        return steps("Creates, alters, deletes, lists and describes topics.")
                 .step("create", create)
+                .step("alter", alter)
                 .step("delete", delete)
                 .step(
                         "list",
@@ -73,6 +83,7 @@ final class TopicStepsProgram extends ShortForm {
     int execute(Arguments parsed) throws IOException, InterruptedException {
         return switch (parsed.step()) {
             case "create" -> create(parsed);
+            case "alter" -> alter(parsed);
             case "delete" -> {
                 List<String> names = names(parsed, parsed.words());
                 yield change(
@@ -96,29 +107,32 @@ final class TopicStepsProgram extends ShortForm {
     }
 
     private int create(Arguments parsed) throws InterruptedException {
-        List<String> given = new ArrayList<>();
-        Map<String, String> settings = new TreeMap<>();
-        for (String argument : parsed.words()) {
-            // The name of a topic has no "=".
-            String[] pair = argument.split("=", 2);
-            if (!given.isEmpty() && argument.matches("\\d+")) {
-                throw parsed.wrongUse("for " + argument + " partitions, write -p " + argument
-                        + "; a topic with a number as its name needs a command of its own");
-            } else if (pair.length == 1) {
-                given.add(argument);
-            } else if (settings.put(pair[0], pair[1]) != null) {
-                throw parsed.wrongUse("the key " + pair[0] + " is given twice");
-            }
-        }
+        TopicWords words = TopicWords.of(parsed);
         int partitions = parsed.valueOr(PARTITIONS, CreateTopics.DEFAULT);
         int replicas = parsed.valueOr(REPLICAS, CreateTopics.DEFAULT);
-        List<NewTopic> topics = names(parsed, given).stream()
-                .map(name -> new NewTopic(name, partitions, replicas, settings))
+        List<NewTopic> topics = names(parsed, words.names()).stream()
+                .map(name -> new NewTopic(name, partitions, replicas, words.settings()))
                 .toList();
         return change(
                 parsed,
                 (client, outcome) ->
                         new TopicChanges(client, ClientClock.REAL, outcome).create(topics, parsed.has(IF_NOT_EXISTS)));
+    }
+
+    private int alter(Arguments parsed) throws InterruptedException {
+        TopicWords words = TopicWords.of(parsed);
+        List<String> names = names(parsed, words.names());
+        Set<String> unset = new TreeSet<>(parsed.names(UNSET));
+        OptionalInt partitions =
+                parsed.value(PARTITIONS).stream().mapToInt(Integer::intValue).findAny();
+        parsed.require(
+                partitions.isPresent() || !words.settings().isEmpty() || !unset.isEmpty(),
+                "name a change: KEY=VALUE, --unset KEY or --partitions N");
+        unset.forEach(key -> parsed.require(!words.settings().containsKey(key), "the key " + key + " is given twice"));
+        return change(
+                parsed,
+                (client, outcome) -> new TopicChanges(client, ClientClock.REAL, outcome)
+                        .alter(names, partitions, words.settings(), unset));
     }
 
     private int list(Arguments parsed) throws IOException {

@@ -104,6 +104,14 @@ class ApplyProgramTest {
     }
 
     @Test
+    void timesAndSizesMayHaveUnits() throws Exception {
+        String orders = topic("orders", "config: {retention.ms: 7d, retention.bytes: 10 GB}");
+
+        assertThat(admin.applyWith(0, orders)).contains("retention.bytes=10000000000, retention.ms=604800000");
+        assertThat(admin.applyWith(0, orders)).contains("There is nothing to change.");
+    }
+
+    @Test
     void aCommandThatLogsInSetsOnlyAChangedPassword(@TempDir Path folder) throws Exception {
         String root = user(
                 "root", SCRAM, "authorization: {type: simple, acls: [{resource: {type: cluster}, operations: [All]}]}");

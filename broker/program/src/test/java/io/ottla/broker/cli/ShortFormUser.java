@@ -25,6 +25,7 @@ record ShortFormUser(List<String> connection) {
         CommandRun run = CommandRun.of(
                 (out, err) -> switch (words[0]) {
                     case "topics" -> new TopicStepsProgram(out, err);
+                    case "groups" -> new GroupStepsProgram(out, err);
                     case "acls" -> new AclsProgram(out, err);
                     default -> new UsersProgram(new ByteArrayInputStream(input.getBytes(UTF_8)), out, err);
                 },

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -12,6 +16,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -69,12 +74,49 @@ class TopicFormsTest {
         assertThat(user.run(0, "topics list")).doesNotContain("full", "empty");
     }
 
+    @Test
+    void timesAndSizesMayHaveUnits() {
+        user.run(
+                0,
+                "topics create units retention.ms=7d segment.bytes=100MiB segment.ms=1h30m retention.bytes=unlimited");
+
+        assertThat(user.run(0, "topics describe units"))
+                .contains(
+                        "retention.ms=604800000\n",
+                        "segment.bytes=104857600\n",
+                        "segment.ms=5400000\n",
+                        "retention.bytes=-1\n");
+    }
+
+    @Test
+    void theAddressComesFromTheClientsFileUnlessAnOptionGivesOne(@TempDir Path folder) throws IOException {
+        user.run(0, "topics create addressed");
+        String saved = Character.toString(0xfeff) + "bootstrap.servers = "
+                + broker.bootstrapServers().replace(":", "\\:") + " \r\n";
+        Path file = Files.writeString(folder.resolve("client.properties"), saved);
+        Path wrong = Files.writeString(folder.resolve("wrong.properties"), "bootstrap.servers=127.0.0.1:no-port");
+        var withoutAddress = new ShortFormUser(List.of());
+
+        assertThat(withoutAddress.run(2, "topics list --command-config " + wrong))
+                .contains("bootstrap.servers", "no-port");
+        assertThat(withoutAddress.run(0, "topics list --command-config " + file))
+                .contains("addressed");
+        assertThat(user.run(0, "topics list --command-config " + wrong)).contains("addressed");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "2, topics create a=1,                     name at least one topic",
         "2, topics create a/b,                     Topic name is invalid",
         "2, topics create a -r 65537,              not a whole number from 1 to 32767",
         "2, topics create a 6,                     write -p 6",
+        "2, topics create a cleanup.policy compact, cleanup.policy looks like a setting",
+        "2, topics create a min-insync-replicas,   looks like a setting",
+        "2, topics create a retention 7d,          7d looks like a value",
+        "2, topics create a cleanup.policy= delete, delete looks like a value",
+        "2, topics create a retention.ms=7 days,   days looks like a value",
+        "2, topics create a retention.ms=7M,       retention.ms: '7M' is no duration",
+        "2, topics create a retention.bytes=10G,   50MB or 1.5GiB",
         "2, topics create a b=1 b=2,               given twice",
         "2, topics delete a --dry-run,             --dry-run",
         "2, acls grant ann --read a --deny,        --deny",

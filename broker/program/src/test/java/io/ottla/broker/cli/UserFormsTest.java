@@ -73,6 +73,9 @@ class UserFormsTest {
 
         String removal = admin.run(0, "users remove ann");
         assertThat(removal).contains("this ACL remains: allow User:ann to All on each topic that begins with ann-");
+        assertThat(removal)
+                .contains("the brokers close the open connections of ann")
+                .doesNotContain("stay open");
         new ShortFormUser(List.of()).run(0, removal.replaceFirst("(?s).*run: ottla ([^\n]*).*", "$1"));
         assertThat(admin.run(0, "users list --json")).doesNotContain("ann");
     }

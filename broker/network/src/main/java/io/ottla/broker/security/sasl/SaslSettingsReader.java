@@ -9,6 +9,7 @@ import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigKey;
 import io.ottla.controller.configdef.DelegationTokenKeys;
 import io.ottla.controller.configdef.InvalidConfigException;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  */
 public final class SaslSettingsReader {
     /** Whether a connection ends when its password of SCRAM is deleted or replaced. */
-    public static final String SCRAM_DISCONNECT = "ottla.scram.disconnect.enable";
+    public static final String SCRAM_DISCONNECT = OttlaConfigKeys.SCRAM_DISCONNECT;
 
     private static final String MECHANISMS = "sasl.enabled.mechanisms";
     private static final String JAAS = "sasl.jaas.config";

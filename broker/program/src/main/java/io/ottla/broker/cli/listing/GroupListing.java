@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,7 +28,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The results of {@code ottla groups --json}, for groups of all types. For use by one thread. */
+/** Reads what {@code ottla groups} shows, for groups of all types. For use by one thread. */
 public final class GroupListing {
     private static final long PATIENCE_MS = 15_000;
 
@@ -74,8 +73,8 @@ public final class GroupListing {
             groups.add(patience.ask(() -> listedBy(valueOf(Groups.coordinatorOf(brokers, id), id)))
                     .filter(found -> found.group().id().equals(id))
                     .findFirst()
-                    .orElseThrow(() -> new IOException(
-                            "there is no group '" + id + "'; 'ottla groups --list --json' shows the groups")));
+                    .orElseThrow(() ->
+                            new IOException("there is no group '" + id + "'; 'ottla groups list' shows the groups")));
         }
         return groups;
     }
@@ -86,22 +85,40 @@ public final class GroupListing {
     }
 
     public JsonObject list(Collection<Found> groups) {
-        return new JsonObject().put("groups", groups, GroupListing::head);
+        return new JsonObject().put("groups", groups, GroupReport::head);
     }
 
-    public JsonObject describe(Collection<Found> groups) throws IOException {
-        List<JsonObject> described = new ArrayList<>();
-        for (Found found : groups) {
-            Map<TopicPartition, GroupOffsets.Row> offsets = offsets(found);
-            Map<TopicPartition, Long> ends = ends(offsets.keySet());
-            described.add(head(found)
-                    .put("members", members(found), GroupListing::member)
-                    .put(
-                            "offsets",
-                            offsets.keySet(),
-                            name -> position(found, name, offsets.get(name), ends.getOrDefault(name, -1L))));
+    /** Returns the groups with their offsets and without their members, which takes few requests for any number. */
+    public List<GroupReport> withOffsets(Collection<Found> groups) throws IOException {
+        Map<String, Map<TopicPartition, GroupOffsets.Row>> offsets = new HashMap<>();
+        for (var held : groups.stream()
+                .collect(Collectors.groupingBy(Found::coordinator))
+                .entrySet()) {
+            GroupOffsets.ofAll(
+                            brokers,
+                            held.getKey(),
+                            held.getValue().stream().map(Found::group).toList())
+                    .forEach((id, reply) -> offsets.put(id, byPartition(reply.isOk() ? reply.value() : List.of())));
         }
-        return new JsonObject().put("groups", described, group -> group);
+        var ends = ends(offsets.values().stream()
+                .flatMap(rows -> rows.keySet().stream())
+                .collect(Collectors.toSet()));
+        return groups.stream()
+                .map(found -> GroupReport.of(
+                        found, List.of(), offsets.getOrDefault(found.group().id(), Map.of()), ends))
+                .toList();
+    }
+
+    public List<GroupReport> describe(Collection<Found> groups) throws IOException {
+        List<GroupReport> described = new ArrayList<>();
+        for (Found found : groups) {
+            String id = found.group().id();
+            var group = new GroupOffsets(
+                    brokers, found.coordinator(), id, found.group().isShare());
+            var offsets = byPartition(valueOf(group.rows(false), id));
+            described.add(GroupReport.of(found, members(found), offsets, ends(offsets.keySet())));
+        }
+        return described;
     }
 
     private List<GroupMembers.Member> members(Found found) throws IOException {
@@ -111,12 +128,9 @@ public final class GroupListing {
         return valueOf(replies.getFirst(), id).members();
     }
 
-    private Map<TopicPartition, GroupOffsets.Row> offsets(Found found) throws IOException {
-        String id = found.group().id();
-        var group =
-                new GroupOffsets(brokers, found.coordinator(), id, found.group().isShare());
+    private Map<TopicPartition, GroupOffsets.Row> byPartition(List<GroupOffsets.Row> rows) {
         Map<TopicPartition, GroupOffsets.Row> offsets = new TreeMap<>();
-        for (GroupOffsets.Row row : valueOf(group.rows(false), id)) {
+        for (GroupOffsets.Row row : rows) {
             row.offset()
                     .named(topicNames::get)
                     .filter(partitions::containsKey)
@@ -134,36 +148,5 @@ public final class GroupListing {
 
     private static <T> T valueOf(Reply<T> reply, String groupId) throws IOException {
         return LastingException.check("describe the group '" + groupId + "'", reply);
-    }
-
-    /** Brokers before Kafka 3.8 name no type. */
-    private static JsonObject head(Found found) {
-        Groups.Listed group = found.group();
-        return new JsonObject()
-                .put("name", group.id())
-                .put("type", group.type().isEmpty() ? "classic" : group.type().toLowerCase(Locale.ROOT))
-                .put("state", group.state())
-                .put("coordinator", found.coordinator());
-    }
-
-    private static JsonObject member(GroupMembers.Member member) {
-        return new JsonObject()
-                .put("id", member.id())
-                .put("client", member.clientId())
-                .put("host", member.host())
-                .put("partitions", new TreeSet<>(member.partitions()), GroupListing::partition);
-    }
-
-    private static JsonObject position(Found found, TopicPartition name, GroupOffsets.Row row, long endOffset) {
-        long next = row.offset().next();
-        long unread = next < 0 || endOffset < 0 ? -1 : Math.max(0, endOffset - next);
-        return partition(name)
-                .putKnown("offset", next)
-                .putKnown("endOffset", endOffset)
-                .putKnown("lag", found.group().isShare() ? row.lag() : unread);
-    }
-
-    private static JsonObject partition(TopicPartition name) {
-        return new JsonObject().put("topic", name.topic()).put("partition", name.partition());
     }
 }

@@ -72,7 +72,7 @@ public final class TopicTables {
         return partition.isrNodes().size() < partition.replicaNodes().size();
     }
 
-    private static String known(long number) {
+    static String known(long number) {
         return number < 0 ? "-" : Long.toString(number);
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.broker.cli.manage;
 
+import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Nodes;
@@ -9,6 +10,7 @@ import io.ottla.broker.provision.plan.AclRisks;
 import io.ottla.broker.security.acl.StandingField;
 import io.ottla.controller.access.Standing;
 import io.ottla.controller.configdef.ConfigSource;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ScramMechanism;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseBroker;
@@ -28,6 +30,7 @@ import java.util.stream.Collectors;
  */
 record BrokerSecurity(Optional<Standing> caller, boolean isKnown, Map<String, String> values, Set<String> hiddenKeys) {
     private static final String SUPER_USERS = "super.users";
+    private static final String SESSION_KEY = "connections.max.reauth.ms";
     private static final List<String> MECHANISMS_OF_NODES =
             List.of("sasl.mechanism.inter.broker.protocol", "sasl.mechanism.controller.protocol");
 
@@ -74,5 +77,22 @@ record BrokerSecurity(Optional<Standing> caller, boolean isKnown, Map<String, St
     /** True if the nodes log in to each other by this mechanism. */
     boolean nodesUse(ScramMechanism mechanism) {
         return MECHANISMS_OF_NODES.stream().anyMatch(key -> mechanism.saslName().equalsIgnoreCase(values.get(key)));
+    }
+
+    /** Says what becomes of a user's connections when its password is removed or changed. */
+    String fateOfConnections(String user) {
+        String key = OttlaConfigKeys.SCRAM_DISCONNECT;
+        List<String> exempt = values.keySet().stream()
+                .filter(name -> name.endsWith("." + key) && !isOn(name))
+                .toList();
+        if (isOn(key)) {
+            return "the brokers close the open connections of " + user
+                    + (exempt.isEmpty() ? "" : ", except where " + String.join(" or ", exempt) + " applies");
+        }
+        String sessionMs = values.getOrDefault(SESSION_KEY, "0");
+        return sessionMs.matches("[1-9]\\d{0,17}")
+                ? "open connections of " + user + " end within " + Words.span(Long.parseLong(sessionMs))
+                        + ", unless their listener has another " + SESSION_KEY
+                : "open connections of " + user + " stay open, unless their listener has " + key + " or " + SESSION_KEY;
     }
 }

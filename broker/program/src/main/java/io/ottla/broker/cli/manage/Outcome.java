@@ -4,9 +4,11 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.provision.Steps;
 import io.ottla.broker.provision.plan.Change;
 import io.ottla.storage.json.JsonObject;
+import io.ottla.terminal.Table;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -18,16 +20,37 @@ public final class Outcome {
     static final String PLACE = "the command line";
 
     private final boolean isForced;
+    private final boolean isDryRun;
     private final List<Done> changes = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
+    private JsonObject fields = new JsonObject();
+    private Optional<Table> table = Optional.empty();
 
     /** @param action the name in JSON, as in the result of {@code ottla apply} */
     public record Done(String action, String name, String text) {}
 
-    /** @param isForced true if the user accepts harm */
-    public Outcome(boolean isForced) {
+    /**
+     * @param isForced true if the user accepts harm
+     * @param isDryRun true if the changes are only listed
+     */
+    public Outcome(boolean isForced, boolean isDryRun) {
         this.isForced = isForced;
+        this.isDryRun = isDryRun;
+    }
+
+    boolean isDryRun() {
+        return isDryRun;
+    }
+
+    /** Sets the result's own fields and table, which come before the common parts. */
+    void show(JsonObject details, Table rows) {
+        fields = details;
+        table = Optional.of(rows);
+    }
+
+    public Optional<Table> table() {
+        return table;
     }
 
     void done(String action, String name, String text) {
@@ -52,6 +75,8 @@ public final class Outcome {
     void harm(String text) {
         if (isForced) {
             note(text);
+        } else if (isDryRun) {
+            note(text + "; this needs " + FORCE);
         } else {
             problem(text + "; this needs " + FORCE);
         }
@@ -60,7 +85,9 @@ public final class Outcome {
     /** Makes the changes unless there is a problem. Returns those that were made. */
     List<Change> make(BrokerCalls brokers, List<Change> wanted, Function<Change, String> words) throws IOException {
         List<Change> made = new ArrayList<>();
-        if (isSuccess()) {
+        if (isSuccess() && isDryRun) {
+            wanted.forEach(change -> done(change.stage().id(), change.name(), "Would " + change.text()));
+        } else if (isSuccess()) {
             Consumer<Change> record = change -> {
                 made.add(change);
                 done(change.stage().id(), change.name(), words.apply(change));
@@ -87,8 +114,7 @@ public final class Outcome {
     }
 
     public JsonObject toJson() {
-        return new JsonObject()
-                .put("applied", isSuccess())
+        return fields.put("applied", isSuccess() && !isDryRun)
                 .put(
                         "changes",
                         changes,

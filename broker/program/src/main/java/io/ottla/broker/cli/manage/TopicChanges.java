@@ -11,7 +11,10 @@ import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.peer.client.Topics.NewTopic;
 import io.ottla.broker.provision.Steps;
+import io.ottla.broker.provision.Survey;
+import io.ottla.broker.provision.plan.Alteration;
 import io.ottla.broker.provision.plan.Change;
+import io.ottla.broker.provision.plan.Plan;
 import io.ottla.controller.decide.TopicNames;
 import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.wire.api.ErrorCode;
@@ -20,12 +23,14 @@ import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Creates and deletes topics. All topics of a command are checked before the first is changed. */
+/** Creates, alters and deletes topics. All topics of a command are checked before the first is changed. */
 public record TopicChanges(CommandClient client, ClientClock clock, Outcome outcome) {
     private static final int CONTROLLER_TIMEOUT_MS = 20_000;
     private static final long LEADERS_TIMEOUT_MS = 20_000;
@@ -47,7 +52,8 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
             confirmation.await(
                     "the new topics with their leaders",
                     (broker, address) -> visible(broker, created).stream().allMatch(TopicChanges::hasLeaders));
-            awaitLeaders(created);
+            awaitLeaders(created, "topics")
+                    .forEach(topic -> outcome.addDetails(topic.name(), " with " + shapeOf(topic)));
         }
     }
 
@@ -71,15 +77,16 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
     }
 
     /** A leader is in the metadata before it has opened its log. It tells an offset only when it serves clients. */
-    private void awaitLeaders(List<String> names) throws InterruptedException {
+    private List<MetadataResponseTopic> awaitLeaders(List<String> names, String added) throws InterruptedException {
         try {
             List<MetadataResponseTopic> served = new Patience(clock, LEADERS_TIMEOUT_MS).ask(() -> served(names));
-            served.forEach(topic -> outcome.addDetails(topic.name(), " with " + shapeOf(topic)));
             if (served.size() < names.size()) {
                 outcome.note("did not check the leaders of the topics that you may not describe");
             }
+            return served;
         } catch (IOException e) {
-            outcome.problem("clients cannot use the new topics yet: " + e.getMessage() + "; see 'ottla status'");
+            outcome.problem("clients cannot use the new " + added + " yet: " + e.getMessage() + "; see 'ottla status'");
+            return List.of();
         }
     }
 
@@ -97,6 +104,44 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
     private static String shapeOf(MetadataResponseTopic topic) {
         return Words.some(topic.partitions().size(), "partition") + " of "
                 + Words.some(topic.partitions().getFirst().replicaNodes().size(), "replica");
+    }
+
+    /** @param settings the keys to set */
+    public void alter(List<String> names, OptionalInt partitions, Map<String, String> settings, Set<String> unset)
+            throws IOException, InterruptedException {
+        for (MetadataResponseTopic topic : TopicListing.named(client, names)) {
+            if (partitions.isPresent() && isOfCluster(topic)) {
+                outcome.problem("the topic " + topic.name()
+                        + " holds state of the cluster itself, which more partitions would lose");
+            }
+        }
+        var alteration = new Alteration(Outcome.PLACE, names, partitions, settings, unset);
+        Confirmation confirmation = new Confirmation(client, clock, outcome);
+        Plan plan = new Survey(client).planToAlter(alteration);
+        plan.errors().forEach(error -> outcome.problem(error.text()));
+        Steps.check(client, plan.changes()).values().forEach(refusal -> outcome.problem(refusal.text()));
+        if (!outcome.isSuccess()) {
+            return;
+        }
+        plan.notes().forEach(outcome::note);
+        plan.harms().forEach(harm -> outcome.harm(harm.text()));
+        if (plan.changes().isEmpty()) {
+            outcome.note("nothing to change");
+        }
+        if (outcome.make(client, plan.changes(), TopicChanges::inPastTense).isEmpty() || !outcome.isSuccess()) {
+            return;
+        }
+        confirmation.await(
+                "the change",
+                (broker, address) ->
+                        new Survey(broker).planToAlter(alteration).changes().isEmpty());
+        if (plan.changes().stream().anyMatch(Change.AddPartitions.class::isInstance)) {
+            awaitLeaders(names, "partitions");
+        }
+    }
+
+    private static String inPastTense(Change change) {
+        return change.text().replaceFirst("^change", "Changed").replaceFirst("^grow", "Grew");
     }
 
     /** Deletes each topic by its id, so that a later topic of the same name stays. */
@@ -126,14 +171,18 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
 
     private void checkDeletion(MetadataResponseTopic topic, OptionalLong records) {
         String subject = "the topic " + topic.name();
-        if (topic.isInternal()
-                || TopicNames.isKeptByBrokers(topic.name())
-                || topic.name().equals(SchemaTopic.NAME)) {
+        if (isOfCluster(topic)) {
             outcome.problem(subject + " holds state of the cluster itself, so this command does not delete it");
         } else if (records.isEmpty()) {
             outcome.harm(subject + " may lose records, but not all its leaders tell how many");
         } else if (records.getAsLong() > 0) {
             outcome.harm(subject + " loses up to " + Words.some(records.getAsLong(), "record"));
         }
+    }
+
+    private static boolean isOfCluster(MetadataResponseTopic topic) {
+        return topic.isInternal()
+                || TopicNames.isKeptByBrokers(topic.name())
+                || topic.name().equals(SchemaTopic.NAME);
     }
 }

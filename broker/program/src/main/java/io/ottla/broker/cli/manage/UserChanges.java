@@ -41,8 +41,6 @@ import java.util.stream.Stream;
 
 /** Adds and removes a user of SCRAM, and changes its password. For one use. */
 public final class UserChanges {
-    private static final String DISCONNECTS = "ottla.scram.disconnect.enable";
-
     private final CommandClient client;
     private final ClientSecurity own;
     private final Outcome outcome;
@@ -93,7 +91,7 @@ public final class UserChanges {
             if (isCaller()) {
                 outcome.note("you are logged in as " + user + ", so put the new password into your client settings");
             }
-            noteOpenConnections();
+            outcome.note(settings.fateOfConnections(user));
         }
     }
 
@@ -175,7 +173,7 @@ public final class UserChanges {
         if (!quotas.isEmpty()) {
             outcome.note("these quotas remain: " + String.join(", ", quotas.keySet()));
         }
-        noteOpenConnections();
+        outcome.note(settings.fateOfConnections(user));
     }
 
     /** Each mechanism takes a request of its own, so a failure may leave a part done. */
@@ -249,11 +247,6 @@ public final class UserChanges {
                     .ifPresent(command -> outcome.note(
                             "a later user of this name gets these rights. To remove them, run: " + command));
         }
-    }
-
-    private void noteOpenConnections() {
-        outcome.note("open connections of " + user + " stay open, unless their listener has " + DISCONNECTS
-                + " or connections.max.reauth.ms");
     }
 
     private Optional<ScramMechanism> ownMechanism() {

@@ -1,0 +1,75 @@
+package io.ottla.broker.cli;
+
+import io.ottla.broker.provision.format.SettingUnits;
+import io.ottla.controller.configdef.ConfigDefinitions;
+import io.ottla.option.Arguments;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * The words of {@code ottla topics create} and {@code alter}: names, and settings as KEY=VALUE. A setting with a wrong
+ * blank must not become the name of a further topic.
+ *
+ * @param settings without units
+ */
+record TopicWords(List<String> names, Map<String, String> settings) {
+    private static final Pattern VALUE =
+            Pattern.compile("(?i)compact|\\d+(\\.\\d+)?(ms|[smhdw]|days?|hours?|[kmgt]i?b)");
+
+    static TopicWords of(Arguments parsed) {
+        List<String> names = new ArrayList<>();
+        Map<String, String> settings = new TreeMap<>();
+        String before = "";
+        for (String word : parsed.words()) {
+            // The name of a topic has no "=".
+            String[] pair = word.split("=", 2);
+            if (pair.length == 1) {
+                checkName(parsed, before, word);
+                names.add(word);
+            } else {
+                parsed.require(!pair[0].isEmpty(), "write a setting as KEY=VALUE, without blanks");
+                parsed.require(
+                        settings.put(pair[0], plain(parsed, pair[0], pair[1])) == null,
+                        "the key " + pair[0] + " is given twice");
+            }
+            before = word;
+        }
+        return new TopicWords(names, settings);
+    }
+
+    /** @param before the word before the name; empty for the first word, which may be any name */
+    private static void checkName(Arguments parsed, String before, String name) {
+        if (before.isEmpty()) {
+            return;
+        }
+        String otherwise = "; a topic of this name needs a command of its own";
+        parsed.require(!name.matches("\\d+"), "for " + name + " partitions, write -p " + name + otherwise);
+        parsed.require(!isKey(name), name + " looks like a setting, so write KEY=VALUE, without blanks" + otherwise);
+        boolean continuesValue = before.endsWith("=")
+                || before.endsWith(",")
+                || (before.matches(".*=[\\d.]+")
+                        && name.matches("(?i)days?|hours?|minutes?|weeks?|ms|[smhdw]|[kmgt]i?b"));
+        parsed.require(
+                !continuesValue && !VALUE.matcher(name).matches(),
+                name + " looks like a value, so write KEY=VALUE, without blanks" + otherwise);
+    }
+
+    private static boolean isKey(String word) {
+        String key = word.toLowerCase(Locale.ROOT).replaceAll("[-_]", ".");
+        return key.contains(".")
+                && (ConfigDefinitions.topic().find(key).isPresent()
+                        || ConfigDefinitions.broker().find(key).isPresent());
+    }
+
+    private static String plain(Arguments parsed, String key, String value) {
+        try {
+            return SettingUnits.plain(key, value);
+        } catch (IllegalArgumentException wrong) {
+            throw parsed.wrongUse(wrong.getMessage());
+        }
+    }
+}
