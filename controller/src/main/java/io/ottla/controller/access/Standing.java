@@ -14,9 +14,4 @@ public record Standing(Asker asker, boolean isSuperUser, boolean allowWithoutAcl
                 .ruling(acls, asker, Operation.ALTER, ResourceKind.CLUSTER, ResourceKind.CLUSTER_NAME)
                 .isAllowed();
     }
-
-    /** Tells if {@code acls} leave any resource of {@code about} open to all users. */
-    public boolean leavesOpen(AclBook acls, Acl about) {
-        return allowWithoutAcl && !acls.coversResourcesOf(about);
-    }
 }

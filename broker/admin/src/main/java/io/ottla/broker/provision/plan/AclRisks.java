@@ -28,6 +28,14 @@ public final class AclRisks {
         this.present = present;
     }
 
+    /** The risks of an edit that no file declares. */
+    public static AclRisks ofEdit(List<Acl> added, List<Acl> removed, List<Acl> present) {
+        List<Change> changes = new ArrayList<>();
+        added.forEach(acl -> changes.add(new Change.AddAcl("", "", acl)));
+        removed.forEach(acl -> changes.add(new Change.RemoveAcl("", "", acl)));
+        return new AclRisks(new Plan(changes, List.of(), List.of(), List.of(), List.of()), present);
+    }
+
     /** Returns the plan with the risks among its harms. */
     public Plan asHarms(Standing author) {
         List<Problem> harms = new ArrayList<>(plan.harms());
@@ -61,6 +69,11 @@ public final class AclRisks {
                                 + ") lose the right to change ACLs, and so cannot undo it"));
     }
 
+    /** Like {@link #lockoutOf}, for a change whose new ACLs arrive in one request. Only its result counts. */
+    public boolean endsInLockoutOf(Standing author) {
+        return author.mayChangeAcls(AclBook.of(present)) && !author.mayChangeAcls(atEnd());
+    }
+
     /** Names each user who loses the right to change ACLs, for a cluster that does not tell who the author is. */
     public List<String> possibleLockouts() {
         List<Acl> changed = plan.changes().stream()
@@ -90,15 +103,25 @@ public final class AclRisks {
 
     /** Names the resources that close or open to all users if the brokers set {@link #OPEN_KEY}. */
     public List<String> ofOpenResources() {
-        AclBook before = AclBook.of(present);
-        Stream<String> closed = plan.changes().stream()
-                .flatMap(
-                        change -> change instanceof Change.AddAcl addition ? Stream.of(addition.acl()) : Stream.empty())
-                .filter(acl -> !before.coversResourcesOf(acl))
+        Stream<String> closed = firstAcls().stream()
                 .map(acl -> "the first ACL on " + AclWords.resource(acl) + " locks all other users out of it");
         Stream<String> opened = uncovered().keySet().stream()
                 .map(resource -> "the removal of the last ACL on " + resource + " opens it to all users");
         return Stream.concat(closed, opened).distinct().toList();
+    }
+
+    /** The new ACLs on resources that had none. */
+    public List<Acl> firstAcls() {
+        AclBook before = AclBook.of(present);
+        return plan.changes().stream()
+                .flatMap(
+                        change -> change instanceof Change.AddAcl addition ? Stream.of(addition.acl()) : Stream.empty())
+                .filter(acl -> !before.coversResourcesOf(acl))
+                .toList();
+    }
+
+    public boolean removesALastAcl() {
+        return !uncovered().isEmpty();
     }
 
     /** Each stage counts: a first denial closes an open cluster before the author's own grant arrives. */
@@ -121,7 +144,7 @@ public final class AclRisks {
 
     /** The resources that lose their last ACL, each with the place that causes it. */
     private Map<String, String> uncovered() {
-        AclBook left = after(present, plan.changes(), Change.Stage.REMOVE_DENIAL);
+        AclBook left = atEnd();
         Map<String, String> places = new TreeMap<>();
         for (Change change : plan.changes()) {
             if (change instanceof Change.RemoveAcl removal && !left.coversResourcesOf(removal.acl())) {
@@ -129,6 +152,10 @@ public final class AclRisks {
             }
         }
         return places;
+    }
+
+    private AclBook atEnd() {
+        return after(present, plan.changes(), Change.Stage.REMOVE_DENIAL);
     }
 
     private static AclBook after(List<Acl> before, List<Change> changes, Change.Stage last) {

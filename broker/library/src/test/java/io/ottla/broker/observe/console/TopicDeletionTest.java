@@ -93,4 +93,11 @@ class TopicDeletionTest {
         assertAnswer(user.preview(action, "{}"), 400, "is internal");
         assertAnswer(user.apply(action, "{'topic':'__consumer_offsets'}"), 400, "is internal");
     }
+
+    @Test
+    void theTopicOfTheRegistryIsRefused() throws Exception {
+        user.createTopic("_schemas", 1);
+
+        assertAnswer(user.preview("topics/_schemas/deletion", "{}"), 400, "is internal");
+    }
 }

@@ -14,9 +14,8 @@ import io.ottla.broker.provision.Steps;
 import io.ottla.broker.provision.Survey;
 import io.ottla.broker.provision.plan.Alteration;
 import io.ottla.broker.provision.plan.Change;
+import io.ottla.broker.provision.plan.ClusterTopics;
 import io.ottla.broker.provision.plan.Plan;
-import io.ottla.controller.decide.TopicNames;
-import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
@@ -181,8 +180,6 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
     }
 
     private static boolean isOfCluster(MetadataResponseTopic topic) {
-        return topic.isInternal()
-                || TopicNames.isKeptByBrokers(topic.name())
-                || topic.name().equals(SchemaTopic.NAME);
+        return topic.isInternal() || ClusterTopics.holdsState(topic.name());
     }
 }

@@ -6,9 +6,9 @@ import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.provision.plan.AclRisks;
 import io.ottla.controller.access.AccessPolicy;
 import io.ottla.controller.access.Acl;
-import io.ottla.controller.access.AclBook;
 import io.ottla.controller.access.Asker;
 import io.ottla.controller.access.Hosts;
 import io.ottla.controller.access.Standing;
@@ -130,22 +130,18 @@ record AclChange(ClusterClient client, Optional<AccessPolicy> policy) implements
     }
 
     private List<String> warnings(Edit edit, Set<Acl> present, AccessPolicy rules) {
-        Set<Acl> future = new HashSet<>(present);
-        future.addAll(edit.added());
-        edit.removed().forEach(future::remove);
         String user = new Operator(client).name();
         String host = client.home().address().getAddress().getHostAddress();
         Standing own = Standing.of(Asker.at("User:" + user, host), rules);
-        AclBook before = AclBook.of(present);
-        AclBook after = AclBook.of(future);
+        AclRisks risks = AclRisks.ofEdit(edit.added(), edit.removed(), List.copyOf(present));
         List<String> warnings = new ArrayList<>();
-        if (own.mayChangeAcls(before) && !own.mayChangeAcls(after)) {
+        if (risks.endsInLockoutOf(own)) {
             warnings.add("You lose the right to change ACLs, so you cannot undo this.");
         }
-        if (edit.added().stream().anyMatch(acl -> own.leavesOpen(before, acl))) {
+        if (own.allowWithoutAcl() && !risks.firstAcls().isEmpty()) {
             warnings.add("This is the first ACL of a resource that is open to all. Users without an ACL lose it.");
         }
-        if (edit.removed().stream().anyMatch(acl -> own.leavesOpen(after, acl))) {
+        if (own.allowWithoutAcl() && risks.removesALastAcl()) {
             warnings.add("This is the last ACL of a resource. All users may then do everything with it.");
         }
         if (!edit.added().stream().allMatch(acl -> Hosts.matchesAnyClient(acl.host()))) {

@@ -5,6 +5,7 @@ import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.provision.plan.ClusterTopics;
 import io.ottla.broker.security.sasl.PasswordLogin;
 import io.ottla.controller.access.Operation;
 import io.ottla.wire.message.MetadataResponse;
@@ -13,7 +14,7 @@ import java.util.List;
 
 /** The user who makes a change. Some requests have no dry run, so their previews ask for the user's rights. */
 record Operator(ClusterClient client) {
-    /** Also covers {@code __remote_log_metadata}, which brokers do not mark as internal. */
+    /** By convention, programs such as Debezium keep their own state in topics with this prefix. */
     private static final String INTERNAL_PREFIX = "__";
 
     String name() {
@@ -35,7 +36,7 @@ record Operator(ClusterClient client) {
      */
     MetadataResponse.MetadataResponseTopic topic(String name, Operation needed, String verb)
             throws IOException, Refusal {
-        if (name.startsWith(INTERNAL_PREFIX)) {
+        if (ClusterTopics.holdsState(name) || name.startsWith(INTERNAL_PREFIX)) {
             throw Refusal.wrong("topic " + name + " is internal, and the console does not " + verb + " such a topic");
         }
         var topic = Topics.withRights(client, List.of(name)).topics().getFirst();
