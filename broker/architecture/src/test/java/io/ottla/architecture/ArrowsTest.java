@@ -124,6 +124,7 @@ class ArrowsTest {
         "io.netty.handler.codec.http.., io.ottla.broker.net.http",
         "com.google.protobuf.., io.ottla.broker.observe.telemetry",
         "org.snakeyaml.., io.ottla.broker.provision.format",
+        "picocli.., io.ottla.[option|broker.cli]",
         "org.jose4j.., io.ottla.broker.security.oauth",
         "org.apache.kafka.., io.ottla.plugin.kafka",
         "io.ottla.plugin.kafka.., io.ottla.plugin.kafka"

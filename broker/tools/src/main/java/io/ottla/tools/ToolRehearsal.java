@@ -1,5 +1,9 @@
 package io.ottla.tools;
 
+import io.ottla.option.Usage;
+import io.ottla.tools.command.AddedOptions;
+import io.ottla.tools.command.ClientSettings;
+import io.ottla.tools.command.Options;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.File;
@@ -8,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.utils.internals.Exit;
 
 /**
@@ -101,6 +106,9 @@ public final class ToolRehearsal {
                 "--add-config",
                 "retention.ms=1000");
         run("ConfigCommand", "--describe", "--entity-type", "topics", "--entity-name", TOPIC);
+        // Ottla's own commands cannot run here, since the jars for schemas are not in the archive. Their parser can.
+        Usage own = ClientSettings.addTo(new Usage().with(AddedOptions.SCHEMA_CHOICE));
+        new Options(own, List.of(TOPIC, "--bootstrap-server", server, "-h")).refuseUnknown("", Map.of());
     }
 
     /** Runs one tool as its script would, and then the tool's shutdown hooks. */
