@@ -32,6 +32,9 @@ final class Build {
     /** Matches lines such as "[INFO] Building Ottla :: wire 1.0.0 [4/8]". */
     private static final Pattern MODULE = Pattern.compile("\\[INFO] Building Ottla :: (.+) \\d\\S* +\\[(\\d+)/(\\d+)]");
 
+    /** True if the script's own line is enough. */
+    private static final boolean IS_QUIET = "yes".equals(System.getenv("OTTLA_BUILD_QUIETLY"));
+
     private static final String ERROR = "[ERROR] ";
 
     private final Path checkout;
@@ -137,7 +140,7 @@ final class Build {
                 copy.write(line);
                 copy.newLine();
                 Matcher module = MODULE.matcher(line);
-                if (module.matches()) {
+                if (module.matches() && !IS_QUIET) {
                     say("building " + module.group(1) + " (" + module.group(2) + " of " + module.group(3) + ")");
                 } else if (line.startsWith(ERROR)) {
                     errors.add(line.substring(ERROR.length()));

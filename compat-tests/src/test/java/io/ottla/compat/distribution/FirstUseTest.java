@@ -92,6 +92,18 @@ class FirstUseTest {
     }
 
     @Test
+    void theFirstWriteBuildsAllThatReadNeedsAndSaysSoInOneLine() {
+        checkout.run("start");
+
+        assertThat(checkout.run("write greetings").errors())
+                .startsWith("ottla: building the commands 'read', 'write' and 'schemas'")
+                .hasLineCount(1);
+        ToolResult read = checkout.run("read greetings");
+        assertThat(read.errors()).isEmpty();
+        assertThat(read.text()).contains("tools/start-java-21");
+    }
+
+    @Test
     void aChangeOutdatesOnlyItsPartAndTheWhole() throws IOException {
         checkout.run("prepare");
         checkout.touch("broker/server/src/test/A.java");
