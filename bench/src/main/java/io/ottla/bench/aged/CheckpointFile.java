@@ -25,7 +25,7 @@ public record CheckpointFile(Path dataFolder, OffsetCheckpoint kind) {
     }
 
     /** Leaves out the partitions that have no replica in this folder. */
-    void enter(Map<TopicPartition, Long> changed) throws IOException {
+    public void enter(Map<TopicPartition, Long> changed) throws IOException {
         Map<TopicPartition, Long> offsets = read();
         offsets.putAll(changed);
         offsets.keySet().removeIf(partition -> !Files.exists(dataFolder.resolve(partition.toString())));

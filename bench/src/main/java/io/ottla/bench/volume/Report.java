@@ -40,8 +40,8 @@ final class Report {
         this.out = out;
     }
 
-    void begin(Case next) {
-        subject = next.name();
+    void begin(String nameOfCase) {
+        subject = nameOfCase;
     }
 
     /** Adds a figure that has no goal. */

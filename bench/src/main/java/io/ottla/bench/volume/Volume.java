@@ -32,6 +32,12 @@ public final class Volume implements Callable<Integer> {
     @Option(names = "--cases", split = ",", description = "all by default: ${COMPLETION-CANDIDATES}")
     private List<Case> cases = List.of(Case.values());
 
+    @Option(names = "--sparse", description = "instead of the cases: one node whose logs are sparse files")
+    private boolean isSparse;
+
+    @Option(names = "--rounds", description = "of --sparse; ${DEFAULT-VALUE} by default")
+    private int rounds = 3;
+
     @Option(names = "--target", split = ",", description = "ottla (the default), reference for Kafka, or both")
     private List<TargetKind> targets = List.of(TargetKind.OTTLA);
 
@@ -57,11 +63,14 @@ public final class Volume implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        long neededBytes = AgedNodes.IDS.size() * size.diskBytes();
+        long neededBytes = isSparse ? SparseNode.diskBytes(size) : AgedNodes.IDS.size() * size.diskBytes();
         if (Files.getFileStore(Files.createDirectories(parent)).getUsableSpace() < neededBytes) {
             return refuse("needs " + Unit.BYTES.show(neededBytes) + " of room in " + parent);
         }
-        if (!AgedNodes.arePossible()) {
+        if (rounds < 1) {
+            return refuse("needs at least 1 round, not " + rounds);
+        }
+        if (!isSparse && !AgedNodes.arePossible()) {
             return refuse(AgedNodes.NEEDS);
         }
         Path folder = Files.createTempDirectory(parent, "ottla-volume").toRealPath();
@@ -69,15 +78,32 @@ public final class Volume implements Callable<Integer> {
         boolean hasMissed = false;
         for (TargetKind kind : targets) {
             Report report = new Report(kind, System.out);
-            AgedTopics topics = new AgedTopics(size, seed, System.currentTimeMillis());
             Patience patience = new Patience(Duration.ofSeconds(patienceSeconds));
-            try (AgedNodes nodes = new AgedNodes(kind, folder.resolve(kind.name()), topics, patience)) {
-                new VolumeRun(nodes, report)
-                        .run(cases.stream().filter(each -> each.appliesTo(kind)).toList());
+            if (isSparse) {
+                runSparse(kind, folder.resolve(kind.name()), patience, report);
+            } else {
+                runCases(kind, folder.resolve(kind.name()), patience, report);
             }
             hasMissed |= kind == TargetKind.OTTLA && !report.missed().isEmpty();
         }
         return hasMissed ? 1 : 0;
+    }
+
+    private void runCases(TargetKind kind, Path folder, Patience patience, Report report)
+            throws IOException, InterruptedException {
+        AgedTopics topics = new AgedTopics(size, seed, System.currentTimeMillis());
+        try (AgedNodes nodes = new AgedNodes(kind, folder, topics, patience)) {
+            new VolumeRun(nodes, report)
+                    .run(cases.stream().filter(each -> each.appliesTo(kind)).toList());
+        }
+    }
+
+    private void runSparse(TargetKind kind, Path folder, Patience patience, Report report)
+            throws IOException, InterruptedException {
+        report.begin("SPARSE");
+        try (SparseNode node = new SparseNode(kind, folder, size)) {
+            new SparseRun(node, patience).run(rounds, report);
+        }
     }
 
     private static int refuse(String reason) {

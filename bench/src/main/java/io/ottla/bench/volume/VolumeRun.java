@@ -14,7 +14,7 @@ record VolumeRun(AgedNodes nodes, Report report) {
             return;
         }
         for (Case next : cases) {
-            report.begin(next);
+            report.begin(next.name());
             attempt(() -> {
                 heal();
                 next.on(nodes, report).run();
