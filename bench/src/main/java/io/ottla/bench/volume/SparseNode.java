@@ -43,9 +43,10 @@ final class SparseNode implements AutoCloseable {
     /** Retention keeps all records, but looks for work often, and deletes files soon. */
     private static final Map<String, String> SETTINGS = Map.of(
             "log.retention.ms", Long.toString(2 * SparseLog.AGE.toMillis()),
-            "log.initial.task.delay.ms", "0",
             "log.retention.check.interval.ms", "1000",
             "log.segment.delete.delay.ms", "1000");
+
+    private static final Map<String, String> SETTINGS_OF_KAFKA = Map.of("log.initial.task.delay.ms", "0");
 
     private final ProcessCluster cluster;
     private final List<SparseLog> logs;
@@ -58,7 +59,7 @@ final class SparseNode implements AutoCloseable {
                 .kind(kind)
                 .configure(node -> node.with(Tier.hasCheapStarts() ? ReferenceJvm.QUICK : ReferenceJvm.STOCK))
                 .set(SETTINGS)
-                .set(kind == TargetKind.OTTLA ? Map.of("ottla.console.listener", console) : Map.of())
+                .set(kind == TargetKind.OTTLA ? Map.of("ottla.console.listener", console) : SETTINGS_OF_KAFKA)
                 .create();
     }
 

@@ -32,8 +32,8 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Fills a {@link SparseNode}, and reports the medians of some rounds. Each round starts the node cleanly, uses it, kills
- * it, and starts it again. Then retention deletes the logs in as many steps. A wrong response ends the run.
+ * Fills a {@link SparseNode}, and reports the medians of some rounds. Each round starts the node cleanly, and uses it.
+ * Then the node is killed and started once, and retention deletes a part of the logs for each round. A wrong response ends the run.
  */
 final class SparseRun {
     private static final Figure CLEAN_START =
@@ -62,11 +62,8 @@ final class SparseRun {
             for (int round = 0; round < rounds; round++) {
                 startCleanly();
                 use(ageAt(round, rounds));
-                startAfterKill();
-                noteTime("clean stop", () -> node.process().stop());
             }
-            node.evictFiles();
-            startAndRead();
+            startAfterKill();
             for (int round = 0; round < rounds; round++) {
                 expireOlderThan(ageAt(round, rounds));
             }
@@ -83,6 +80,9 @@ final class SparseRun {
     }
 
     private void startCleanly() throws IOException, InterruptedException, ExecutionException {
+        if (node.process().isRunning()) {
+            node.process().stop();
+        }
         node.evictFiles();
         note(CLEAN_START, timeMs(this::startAndRead));
         note(CLEAN_MEMORY, peakBytes());
@@ -112,7 +112,7 @@ final class SparseRun {
         try (SparseClient client = new SparseClient(node, patience)) {
             noteTime("a time in all partitions", () -> client.lookUp(System.currentTimeMillis() - ageMs));
             SparseLog replayed = node.logs().getLast();
-            long fromOffset = replayed.endOffset() * 3 / 4;
+            long fromOffset = replayed.endOffset() * 15 / 16;
             noteTime("replay: time", () -> client.read(List.of(replayed), log -> fromOffset));
             note(
                     "replay: bytes",
