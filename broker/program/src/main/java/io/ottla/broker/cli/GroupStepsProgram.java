@@ -82,7 +82,7 @@ final class GroupStepsProgram extends ShortForm {
             default -> {
                 if (text.matches("[-+]?\\d+")) {
                     throw new IllegalArgumentException("a number has several meanings; write --offset " + text
-                            + ", --shift " + text + ", a time such as 15m, or @" + text + " for a timestamp");
+                            + ", --shift " + text + ", a time such as 15m, or a timestamp after @");
                 }
                 yield new ResetTarget(
                         ResetTarget.Kind.TIME, Times.parse("", text, ZonedDateTime.now(ZoneId.systemDefault())));

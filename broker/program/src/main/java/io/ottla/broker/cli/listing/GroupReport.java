@@ -36,11 +36,13 @@ public record GroupReport(GroupListing.Found found, List<GroupMembers.Member> me
         return new GroupReport(found, members, positions);
     }
 
-    /** The sum of all lags. It is unknown without offsets, and if the lag of any partition is unknown. */
+    /** The sum of the lags in the partitions with an offset. It is unknown if there are none, or if any is unknown. */
     private long lag() {
-        return positions.isEmpty() || positions.stream().anyMatch(position -> position.lag() < 0)
+        List<Position> begun =
+                positions.stream().filter(position -> position.offset() >= 0).toList();
+        return begun.isEmpty() || begun.stream().anyMatch(position -> position.lag() < 0)
                 ? -1
-                : positions.stream().mapToLong(Position::lag).sum();
+                : begun.stream().mapToLong(Position::lag).sum();
     }
 
     /** Brokers before Kafka 3.8 name no type. */
