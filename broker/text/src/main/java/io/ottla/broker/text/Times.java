@@ -30,12 +30,16 @@ public final class Times {
             + "(?::(?<minute>\\d\\d)(?::(?<second>\\d\\d)(?:[.,](?<fraction>\\d{1,9}))?)?|(?= ?[ap]\\.?m))"
             + "(?: ?(?<half>[ap])\\.?m\\.?(?![a-z]))?"
             + "(?: ?(?<offset>(?:UTC|GMT)?[+-]\\d\\d?(?::?\\d\\d){0,2}|(?:Z|UTC)\\b)(?:\\[[\\w/+-]+])?)?");
+    private static final Pattern WESTERN_OFFSET = Pattern.compile("-(?<hour>\\d\\d?)(?::?\\d\\d(?<second>:?\\d\\d)?)?");
     private static final Pattern ZONE = Pattern.compile("(?:^| )((?i:UTC|GMT)|[A-Z][a-z]+/[\\w/+-]+)(?= |$)");
     private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})([-/.]?)(\\d\\d?)\\2(\\d\\d?)");
     private static final Pattern YEAR_LAST = Pattern.compile("(\\d\\d?)([-/.]) ?(\\d\\d?)\\2 ?(\\d{4})");
     private static final Pattern NAMED_MONTH = Pattern.compile("(?:(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*,? )?"
             + "(?:(\\d\\d?)(?:st|nd|rd|th|\\.)?[ -]?([a-z]{3,9})\\.?|([a-z]{3,9})\\.? (\\d\\d?)(?:st|nd|rd|th)?)"
             + "(?:,?[ -](\\d{4}))?");
+
+    /** No zone lies further west. */
+    private static final int OFFSET_HOURS_MAX = 12;
 
     private final String option;
     private final String typed;
@@ -90,7 +94,7 @@ public final class Times {
             String digits = text.replace("@", "");
             return Long.parseLong(digits) * (digits.length() == 10 ? 1_000 : 1);
         }
-        if (text.matches("\\d{1,7}|\\d{9,}|.*\\dM\\b.*")) {
+        if (text.matches("\\d{1,7}|\\d{9,}|.*\\d ?M\\b.*")) {
             throw wrong("has no clear unit; write 15s, 15m, 15h or 15d, or a timestamp of 10 or 13 digits");
         }
         OptionalLong agoMs = spanMs(text.toLowerCase(Locale.ROOT).replaceAll("^(now ?)?- ?| ago$", ""));
@@ -137,6 +141,10 @@ public final class Times {
             }
         }
         if (hasClock && clock.group("offset") != null) {
+            if (mayBeRange(clock)) {
+                throw wrong("looks like a range, but must be one time. Give the range's end by an option of its own,"
+                        + " and write a zone after a blank, as in '14:00 -05:00'");
+            }
             zone = ZoneId.of(clock.group("offset").toUpperCase(Locale.ROOT));
         }
         LocalDate today = now.withZoneSameInstant(zone).toLocalDate();
@@ -151,6 +159,21 @@ public final class Times {
                     + zone.getRules().getOffset(local));
         }
         return local.toInstant(offsets.getFirst()).toEpochMilli();
+    }
+
+    /** Tells if the offset may be the end of a range, as in 09:00-10:00. The forms that programs print are no ranges. */
+    private static boolean mayBeRange(Matcher clock) {
+        Matcher end = WESTERN_OFFSET.matcher(clock.group("offset"));
+        if (!end.matches()) {
+            return false;
+        }
+        int startHour = Integer.parseInt(clock.group("hour"));
+        int endHour = Integer.parseInt(end.group("hour"));
+        boolean hasBlank = clock.group().charAt(clock.start("offset") - clock.start() - 1) == ' ';
+        boolean isPrinted =
+                clock.group().startsWith("T") || (clock.group("second") != null && end.group("second") == null);
+        boolean isLater = endHour >= startHour || endHour + 24 - startHour <= OFFSET_HOURS_MAX;
+        return endHour > OFFSET_HOURS_MAX || (isLater && !hasBlank && !isPrinted);
     }
 
     private LocalTime timeOf(Matcher clock) {

@@ -42,6 +42,10 @@ class TimesTest {
             Sun Oct 28 02:30:00 CEST 2029  | 2029-10-28T00:30:00Z
             Thu 31 Jan 2030 02:30:00 PM CET| 2030-01-31T13:30:00Z
             2030-01-31 14:30:00 +01:00     | 2030-01-31T13:30:00Z
+            2030-01-31 14:00-05:00         | 2030-01-31T19:00:00Z
+            2030-01-31 09:00 -10:00        | 2030-01-31T19:00:00Z
+            2030-01-31T09:00-10:00         | 2030-01-31T19:00:00Z
+            2030-01-31 09:00:00-10:00      | 2030-01-31T19:00:00Z
             1896100200                     | 2030-01-31T14:30:00Z
             1896100200001                  | 2030-01-31T14:30:00.001Z
             """)
@@ -57,6 +61,13 @@ class TimesTest {
             2030-01-31 14:30 IST | has a short name of a zone
             2029-10-28 02:30     | occurs twice in Europe/Berlin
             2030-03-31 02:30     | does not occur
+            2027-01-04 14:00-15:00 | looks like a range
+            2027-01-04T14:00-15:00 | looks like a range
+            09:00-10:00          | looks like a range
+            09:00:00-09:30:00    | looks like a range
+            yesterday 23:00-01:00 | looks like a range
+            9am-11               | looks like a range
+            1 M                  | has no clear unit
             2030-02-30           | is no time
             1/2/30               | is no time
             2030111              | has no clear unit
