@@ -2,7 +2,6 @@ package io.ottla.condition;
 
 import io.ottla.storage.json.Json;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Finds the values at a path in JSON. It builds no tree, since the garbage of a million trees would pause the broker. It
@@ -12,28 +11,48 @@ public final class JsonWalk {
     private static final int DEPTH_MAX = 200;
     private static final char END = '\0';
 
+    /** Gets the values at a path. */
+    public interface Visitor {
+        /** @param isLiteral true for a field or an element of JSON that is no string, such as 17 or true */
+        void found(String text, boolean isLiteral);
+    }
+
     private final String text;
     private final List<String> path;
-    private final Consumer<String> found;
+    private final Visitor visitor;
     private int at;
 
-    private JsonWalk(String text, List<String> path, Consumer<String> found) {
+    private JsonWalk(String text, List<String> path, Visitor visitor) {
         this.text = text;
         this.path = path;
-        this.found = found;
+        this.visitor = visitor;
     }
 
     /**
      * Passes on each value at the path: a string without its quotes and escapes, and all else as it is written. An array
      * stands for each of its elements. A text that is no JSON is the value of the empty path.
      */
-    public static void visit(String text, List<String> path, Consumer<String> found) {
-        JsonWalk walk = new JsonWalk(text, path, found);
-        if (path.isEmpty() && walk.peek() != '"' && walk.peek() != '[') {
-            found.accept(text);
+    public static void visit(String text, List<String> path, Visitor visitor) {
+        if (path.isEmpty() && !new JsonWalk(text, path, visitor).isStringOrArray()) {
+            visitor.found(text, false);
         } else {
-            walk.value(0, 0);
+            new JsonWalk(text, path, visitor).value(0, 0);
         }
+    }
+
+    /** False also for a text that only begins like one, such as {@code [INFO] started}. */
+    private boolean isStringOrArray() {
+        if (peek() == '"') {
+            skipString();
+            return peek() == END;
+        }
+        if (!take('[')) {
+            return false;
+        }
+        do {
+            skipValue();
+        } while (take(','));
+        return take(']') && peek() == END;
     }
 
     /** Returns the content of a string in quotes, and any other token unchanged. */
@@ -64,7 +83,7 @@ public final class JsonWalk {
             int start = at;
             skipValue();
             if (at > start) {
-                found.accept(unquoted(text.substring(start, at).stripTrailing()));
+                visitor.found(unquoted(text.substring(start, at).stripTrailing()), text.charAt(start) != '"');
             }
         } else if (take('{')) {
             fields(step, depth);

@@ -3,7 +3,10 @@ package io.ottla.condition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,8 +14,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests conditions on the fields of keys and values. */
 class WhereTest {
+    private static final Map<String, List<String>> HEADERS =
+            Map.of("trace.id", List.of("7", "8"), "gone", List.of("null"));
+
+    private record Parts(String value) implements Search.Parts {
+        @Override
+        public Optional<String> text(boolean isKey) {
+            return Optional.of(isKey ? "order, 17" : value);
+        }
+
+        @Override
+        public List<String> headers(String name) {
+            return HEADERS.getOrDefault(name, List.of());
+        }
+    }
+
+    private static Search search(String condition) {
+        return new Search(Where.parse(condition).orElseThrow());
+    }
+
     private static Where.Verdict judge(String condition, String value) {
-        return Where.parse(condition).orElseThrow().judge(Optional.of("order, 17"), Optional.of(value));
+        return search(condition).judge(new Parts(value));
     }
 
     @ParameterizedTest
@@ -55,7 +77,9 @@ class WhereTest {
                 "value.a => 1",
                 "value.a[0] = 1",
                 "key = 'a",
-                "key = 1 or key = 2",
+                "key = 1 or",
+                "(key = 1",
+                "key = 1) or (key = 2",
                 "key = 1 and",
                 "key = \"a"
             })
@@ -65,9 +89,18 @@ class WhereTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-            key = 1 OR key = 2      ; there is no 'or'
-            key = 1 || key = 2      ; there is no 'or'
-            header.x = 1            ; cannot test headers
+            not key = 1             ; there is no 'not'
+            key = New York          ; needs quotes
+            key = \u201cnorth\u201d ; straight quotes
+            key =~ /a+/             ; not between slashes
+            key =~ "a(?=b)"         ; no pattern of RE2
+            key =~ "((a{99}){99}){99}" ; too large
+            value.n > 1k            ; no unit
+            value.n < 10MB          ; no unit
+            value.n > 1.5s          ; no unit
+            value.n > $100          ; no unit
+            value.n >= 0x10         ; no unit
+            value.n > \u22125       ; no unit
             value.items[0].sku = a  ; takes no index
             key = 1 and total > 1   ; begins with 'value.' or 'key.'
             value.total > 99,5      ; decimal point
@@ -75,6 +108,84 @@ class WhereTest {
             """)
     void aFormOfAnotherLanguageIsNamed(String condition, String cause) {
         assertThatThrownBy(() -> Where.parse(condition)).hasMessageContaining(cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            value.n > +100   | {"n":30}       | FAILS
+            value.n < .5     | {"n":0.7}      | FAILS
+            value.n < .5     | {"n":0.2}      | HOLDS
+            value.n > 1_000  | {"n":30}       | FAILS
+            value.n = 1_000  | {"n":1000}     | HOLDS
+            value.n = 1_000  | {"n":"1_000"}  | HOLDS
+            value.n > "100"  | {"n":30}       | FAILS
+            value.n < many   | {"n":30}       | FAILS
+            value.b = True   | {"b":true}     | HOLDS
+            value.b != FALSE | {"b":false}    | FAILS
+            value.b = "True" | {"b":true}     | FAILS
+            value.b = None   | {"b":null}     | HOLDS
+            value.v > 1.2.3  | {"v":"1.2.4"}  | HOLDS
+            value.t < 10:30  | {"t":"09:15"}  | HOLDS
+            value ~ failed   | [WARN] failed  | HOLDS
+            value ~ 404      | "GET /" 404    | HOLDS
+            """)
+    void numbersAndLiteralsAreReadAsPeopleTypeThem(String condition, String value, Where.Verdict expected) {
+        assertThat(judge(condition, value)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+            value.a = 2 or value.a = 1                   ; HOLDS
+            value.a = 2 || value.x = 1                   ; FAILS
+            value.a = 1 OR value.a = 2 and value.a = 3   ; HOLDS
+            (value.a = 1 or value.a = 2) and value.a = 3 ; FAILS
+            value.a = 1 and((value.f = f(x)) )           ; HOLDS
+            header.trace.id = 8                          ; HOLDS
+            headers."trace.id" > 8                       ; FAILS
+            header.gone = null                           ; HOLDS
+            header.other != 1                            ; LACKS_FIELD
+            key =~ "^order, \\d+$"                     ; HOLDS
+            key =~ "\\b17\\b"                        ; HOLDS
+            key =~ '(?i)ORDER|x'                         ; HOLDS
+            (key !~ ^(a|order))                          ; FAILS
+            """)
+    void conditionsHaveAlternativesHeadersAndPatterns(String condition, Where.Verdict expected) {
+        assertThat(judge(condition, "{\"a\":1,\"f\":\"f(x)\"}")).isEqualTo(expected);
+    }
+
+    @Test
+    void eachOfSeveralConditionsMustHold() {
+        Where both =
+                Where.parseAll(List.of("value = 1 or value = 2", "value = 3")).orElseThrow();
+
+        assertThat(new Search(both).judge(new Parts("1"))).isEqualTo(Where.Verdict.FAILS);
+    }
+
+    @Test
+    void aSearchNamesTheClausesThatCannotHold() {
+        Search search = search("value.n = 1k or value.b = yes or value.n > 2026-01-01 or value.m = 1 or value.n = 7");
+
+        search.judge(new Parts("{\"n\":1000,\"b\":true}"));
+
+        assertThat(search.missedFields()).containsExactly("value.m");
+        assertThat(search.doubts())
+                .hasSize(3)
+                .first()
+                .asString()
+                .startsWith("value.n has values of another type than 1k");
+    }
+
+    @Test
+    void aPatternEndsWhenItsTimeIsUsedUp() {
+        AtomicLong clock = new AtomicLong();
+        Search search = new Search(Where.parse("value =~ [a-c]+z").orElseThrow(), clock::incrementAndGet, 100);
+
+        assertThat(search.judge(new Parts("az"))).isEqualTo(Where.Verdict.HOLDS);
+        assertThat(search.doubts()).isEmpty();
+        assertThat(search.judge(new Parts("a".repeat(1_000_000) + "z"))).isEqualTo(Where.Verdict.FAILS);
+        assertThat(search.judge(new Parts("az"))).isEqualTo(Where.Verdict.FAILS);
+        assertThat(clock.get()).isLessThan(120);
+        assertThat(search.doubts()).singleElement().asString().contains("takes too long");
     }
 
     @Test

@@ -4,7 +4,7 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 
 /**
- * A regular expression from a client, in the syntax of RE2. It must match a whole topic name or transactional id.
+ * A regular expression from a client, in the syntax of RE2. It selects topics, transactional ids or records.
  *
  * <p>The size of an expression is limited, because other clients' expressions wait while it is compiled or matched.
  * RE2/J writes repetitions out, so {@code (ab){3}} counts like {@code (ab)(ab)(ab)}.
@@ -50,7 +50,24 @@ public final class ClientRegex {
         }
     }
 
-    /** @throws Unusable when the expression needs more stack than the thread has */
+    /**
+     * Tells if the expression matches any part of the text.
+     *
+     * @throws Unusable like {@link #matches}
+     */
+    public boolean isFoundIn(CharSequence text) throws Unusable {
+        try {
+            return pattern.matcher(text).find();
+        } catch (StackOverflowError tooDeep) {
+            throw new Unusable("it is too deep to be matched", tooDeep);
+        }
+    }
+
+    /**
+     * Tells if the expression matches the whole name.
+     *
+     * @throws Unusable when the expression needs more stack than the thread has
+     */
     public boolean matches(String name) throws Unusable {
         try {
             return pattern.matches(name);

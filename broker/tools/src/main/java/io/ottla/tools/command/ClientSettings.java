@@ -74,6 +74,8 @@ public final class ClientSettings {
         settings.put("auto.offset.reset", "none");
         settings.put("key.deserializer", ByteArrayDeserializer.class);
         settings.put("value.deserializer", ByteArrayDeserializer.class);
+        // A fetch that waits at the end of a log would delay the next step, and the end of the command.
+        settings.put("fetch.min.bytes", 0);
         // Each broker's response is in the heap, together with the next one.
         settings.putIfAbsent("fetch.max.bytes", 2 << 20);
         // The system then sizes the socket's buffer. The client's default of 64 KB takes many reads for each response.

@@ -7,6 +7,8 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.IllegalSaslStateException;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 
@@ -52,8 +54,20 @@ public final class Failures {
                     case GroupAuthorizationException group ->
                         "the user lacks the ACL Read for the group " + group.groupId()
                                 + "; name another group by --group, or read without a group";
+                    case RecordTooLargeException large -> tooLarge(large);
+                    case RecordBatchTooLargeException large ->
+                        "the record is larger than the topic's segment.bytes; raise that setting";
                     default -> null;
                 });
+    }
+
+    /** The client names its own limits, but a broker sends only an error code. */
+    private static String tooLarge(RecordTooLargeException refusal) {
+        String message = String.valueOf(refusal.getMessage());
+        return message.contains("max.request.size") || message.contains("buffer.memory")
+                ? message + " Raise that setting in the file of --command-config"
+                : "the record is larger than the topic's max.message.bytes, which is the broker's message.max.bytes"
+                        + " (1 MB) unless the topic sets it; raise that setting, or compress the record";
     }
 
     private static Throwable innermost(Throwable failure) {

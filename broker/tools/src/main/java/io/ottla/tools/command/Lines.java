@@ -101,6 +101,11 @@ public final class Lines {
         return position < limit ? new String(buffer, position, limit - position) : "";
     }
 
+    /** Tells if more text has arrived. */
+    public boolean isReady() throws IOException {
+        return position < limit || reader.ready();
+    }
+
     /** Fills the buffer up to the first LF. Returns true if it finds a CR, but no LF. */
     private boolean hasOnlyReturns() throws IOException {
         boolean hasReturn = false;

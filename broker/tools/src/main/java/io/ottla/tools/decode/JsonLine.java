@@ -22,6 +22,9 @@ public final class JsonLine {
     private static final String WITH_SHORT_ESCAPE = "\"\\\b\f\n\r\t";
     private static final String SHORT_ESCAPES = "\"\\bfnrt";
 
+    /** Each control character takes six bytes in a string. Bytes with more of them are binary data, and get Base64. */
+    private static final int CONTROLS_MAX = 4 << 20;
+
     private final ByteText out;
 
     public JsonLine(ByteText out) {
@@ -44,12 +47,20 @@ public final class JsonLine {
     public void bytes(String name, byte[] bytes) {
         if (bytes == null) {
             field(name).add("null");
-        } else if (ByteText.isUtf8(bytes)) {
+        } else if (!hasTooManyControls(bytes) && ByteText.isUtf8(bytes)) {
             field(name);
             quote(bytes);
         } else {
             base64(name, bytes);
         }
+    }
+
+    private static boolean hasTooManyControls(byte[] bytes) {
+        int controls = 0;
+        for (int at = 0; bytes.length > CONTROLS_MAX && at < bytes.length; at++) {
+            controls += bytes[at] >= 0 && bytes[at] < ' ' ? 1 : 0;
+        }
+        return controls > CONTROLS_MAX;
     }
 
     void base64(String name, byte[] bytes) {

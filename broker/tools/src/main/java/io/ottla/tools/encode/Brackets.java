@@ -114,7 +114,7 @@ public final class Brackets {
     }
 
     /** Returns the index after a character, or after a whole string. It is beyond the text if the string stays open. */
-    private static int after(String text, int start) {
+    static int after(String text, int start) {
         int at = start;
         if (text.charAt(at) == '"') {
             at++;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.schemas.payload.Framed;
 import io.ottla.tools.command.FailedException;
+import io.ottla.tools.decode.Decoded;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,10 @@ import org.apache.kafka.common.header.Header;
 public record Draft(
         Content key, Content value, List<Header> headers, Optional<Place> place, Optional<Long> timestampMs) {
     /** A key or a value. */
-    public sealed interface Content {}
+    public sealed interface Content {
+        /** Returns the bytes that it was read from, or that it has without a schema. Empty for null. */
+        Optional<byte[]> knownBytes();
+    }
 
     /** Is sent as it is. */
     public record Bytes(byte[] bytes) implements Content {
@@ -27,7 +31,19 @@ public record Draft(
             }
             return new Bytes(bytes);
         }
+
+        @Override
+        public Optional<byte[]> knownBytes() {
+            return Optional.ofNullable(bytes);
+        }
     }
+
+    /**
+     * The bytes that a key or a value was decoded from.
+     *
+     * @param checksum of the JSON as it was printed
+     */
+    public record Original(Bytes bytes, long checksum) {}
 
     /**
      * Is encoded if it has a schema.
@@ -35,18 +51,33 @@ public record Draft(
      * @param plain what is sent without a schema; empty if it needs one
      * @param named the schema that the record names
      * @param types as {@code ParsedSchema.typesIn} returns them
-     * @param original the bytes that the JSON was decoded from, unless the JSON has been edited
      */
     public record Text(
             String json,
             Optional<String> plain,
             Optional<Framed.Pointer> named,
             Map<String, String> types,
-            Optional<Bytes> original)
+            Optional<Original> original)
             implements Content {
         /** A text as the user has typed it. */
         public static Text of(String text) {
             return new Text(text, Optional.of(text), Optional.empty(), Map.of(), Optional.empty());
+        }
+
+        /** Returns the bytes that the JSON was decoded from, unless the JSON has been edited. */
+        public Optional<Bytes> uneditedBytes() {
+            return original.filter(found -> found.checksum() == Decoded.checksumOf(json))
+                    .map(Original::bytes);
+        }
+
+        Text with(String otherJson) {
+            return new Text(otherJson, plain, named, types, original);
+        }
+
+        @Override
+        public Optional<byte[]> knownBytes() {
+            return original.flatMap(found -> found.bytes().knownBytes())
+                    .or(() -> plain.map(text -> text.getBytes(UTF_8)));
         }
     }
 

@@ -9,13 +9,16 @@ import io.ottla.tools.command.Program;
 import io.ottla.tools.command.WrongUseException;
 import io.ottla.tools.probe.SecurityProbe;
 import io.ottla.tools.registry.RegistryClient;
+import io.ottla.tools.registry.RemoteSchemas;
 import io.ottla.tools.shortname.ProducerTool;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Function;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** The main class of {@code ottla produce --encode}. */
 public final class EncodingProducer {
@@ -41,18 +44,22 @@ public final class EncodingProducer {
         Map<Object, Object> settings = new HashMap<>(ofProducer);
         settings.putAll(ofReader);
         RegistryClient registry = RegistryClient.connect(options.value("--schema-registry"), settings);
-        RecordEncoder encoder = new RecordEncoder(
-                (String) ofReader.get("topic"), options, registry, new Parser(Program.formats()), Program::say);
+        String topic = (String) ofReader.get("topic");
+        Parser parser = new Parser(Program.formats());
+        RecordEncoder encoder = new RecordEncoder(topic, options, registry, parser, Program::say);
+        RemoteSchemas schemas = new RemoteSchemas(registry, parser);
+        Rounding rounding = new Rounding(topic, () -> schemas, Program::say);
+        Function<Draft, ProducerRecord<byte[], byte[]>> records = draft -> encoder.encode(rounding.undo(draft));
         Input input = new Input(System.in, form);
         if (options.has("--dry-run")) {
-            Program.say("records that fit: " + input.forEach(encoder::encode) + "; none was sent");
+            Program.say("records that fit: " + input.forEach(records::apply) + "; none was sent");
             return;
         }
         SecurityProbe.start(ofProducer);
         try (Producer<byte[], byte[]> producer = new KafkaProducer<>(ofProducer)) {
             // After Ctrl-C, the lines that were typed still go out.
             Runtime.getRuntime().addShutdownHook(new Thread(producer::close));
-            new Sending(producer, kafka.isSync()).sendAll(input, encoder::encode);
+            new Sending(producer, kafka.isSync()).sendAll(input, records);
         }
     }
 }

@@ -13,6 +13,13 @@ import java.util.function.Consumer;
 
 /** Cuts the input into records. Each begins on a line of its own, and JSON goes on until its brackets close. */
 public final class Input implements Drafts {
+    /** Holds a record of 16 MB in which each byte is escaped. */
+    private static final int LINE_LENGTH_MAX = 128 << 20;
+
+    // The limits of a preview.
+    private static final int PREVIEW_RECORDS_MAX = 200;
+    private static final int PREVIEW_LENGTH_MAX = 4 << 20;
+
     /** Tells what the pieces of the input stand for. */
     public interface Form {
         /** Tells if the record that begins with this line is JSON, which may go on in further lines. */
@@ -41,15 +48,24 @@ public final class Input implements Drafts {
 
     private final Lines lines;
     private final Form form;
+    private final List<Held> held = new ArrayList<>();
+    private Optional<Consumer<List<Draft>>> preview = Optional.empty();
     private long lineNumber;
+    private long length;
 
     public Input(InputStream in, Form form) {
         try {
-            lines = new Lines(in, Limits.JSON_LENGTH_MAX);
+            lines = new Lines(in, LINE_LENGTH_MAX);
         } catch (IOException unreadable) {
             throw new FailedException("cannot read the input: " + unreadable.getMessage());
         }
         this.form = form;
+    }
+
+    /** Shows the viewer the first records that were read from a topic, before any of them is passed on. */
+    public Input withPreview(Consumer<List<Draft>> viewer) {
+        preview = Optional.of(viewer);
+        return this;
     }
 
     @Override
@@ -60,28 +76,66 @@ public final class Input implements Drafts {
     @Override
     public long forEach(Consumer<Draft> action) {
         long count = 0;
-        List<Held> held = new ArrayList<>();
         try {
-            for (Optional<String> line = lines.next(); line.isPresent(); line = lines.next()) {
-                Optional<Draft> draft = line.get().isBlank() ? Optional.empty() : draftAt(line.get());
-                if (draft.isPresent() && form.isUnordered()) {
-                    held.add(new Held(lineNumber, draft.get()));
-                } else if (draft.isPresent()) {
-                    action.accept(draft.get());
-                    count++;
+            for (Optional<Draft> draft = next(action); draft.isPresent(); draft = next(action)) {
+                count++;
+                held.add(new Held(lineNumber, draft.get()));
+                if (!form.isUnordered() && !isPreviewGrowing()) {
+                    release(action);
                 }
             }
-            held.sort(Comparator.comparingLong(Held::offset));
-            for (Held each : held) {
-                lineNumber = each.lineNumber();
-                action.accept(each.draft());
+            if (form.isUnordered()) {
+                held.sort(Comparator.comparingLong(Held::offset));
             }
-            return count + held.size();
+            release(action);
+            return count;
         } catch (FailedException refused) {
             throw new FailedException("line " + lineNumber + ": " + refused.getMessage());
         } catch (IOException unreadable) {
             throw new FailedException(unreadable.getMessage());
         }
+    }
+
+    /** Empty at the end. Before a bad line fails, the records of a preview are passed on. */
+    private Optional<Draft> next(Consumer<Draft> action) throws IOException {
+        try {
+            for (Optional<String> line = lines.next(); line.isPresent(); line = lines.next()) {
+                length += line.get().length();
+                Optional<Draft> draft = line.get().isBlank() ? Optional.empty() : draftAt(line.get());
+                if (draft.isPresent()) {
+                    return draft;
+                }
+            }
+            return Optional.empty();
+        } catch (FailedException | IOException bad) {
+            if (!form.isUnordered()) {
+                release(action);
+            }
+            throw bad;
+        }
+    }
+
+    /** A source that pauses, such as {@code ottla read --follow}, ends the preview. */
+    private boolean isPreviewGrowing() throws IOException {
+        return preview.isPresent()
+                && held.getFirst().draft().place().flatMap(Draft.Place::offset).isPresent()
+                && held.size() < PREVIEW_RECORDS_MAX
+                && length < PREVIEW_LENGTH_MAX
+                && lines.isReady();
+    }
+
+    private void release(Consumer<Draft> action) {
+        if (preview.isPresent()) {
+            preview.get().accept(held.stream().map(Held::draft).toList());
+            preview = Optional.empty();
+        }
+        long lastLineNumber = lineNumber;
+        for (Held each : held) {
+            lineNumber = each.lineNumber();
+            action.accept(each.draft());
+        }
+        held.clear();
+        lineNumber = lastLineNumber;
     }
 
     private Optional<Draft> draftAt(String line) throws IOException {
@@ -103,12 +157,15 @@ public final class Input implements Drafts {
             return first;
         }
         StringBuilder text = new StringBuilder(first);
+        // A large value is one long line, while a missing bracket gathers many lines.
+        int longest = first.length();
         while (depth > 0) {
-            if (text.length() > Limits.JSON_LENGTH_MAX) {
+            if (text.length() - longest > Limits.JSON_LENGTH_MAX) {
                 throw new FailedException("a bracket is still open after " + Limits.JSON_LENGTH_MAX + " characters");
             }
             String line = lines.next().orElseThrow(() -> new FailedException("a bracket is never closed"));
             text.append('\n').append(line);
+            longest = Math.max(longest, line.length());
             depth = Brackets.depthAfter(line, depth);
         }
         return text.toString();

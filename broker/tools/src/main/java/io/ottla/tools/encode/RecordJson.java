@@ -4,7 +4,6 @@ import io.ottla.schemas.payload.Framed;
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.JsonFields;
 import io.ottla.tools.command.FailedException;
-import io.ottla.tools.decode.Decoded;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -47,6 +46,13 @@ public record RecordJson(Map<String, String> members) {
         return of(text).orElseThrow(() ->
                 new FailedException("a record must be one object of JSON, such as {\"key\":\"a\",\"value\":{\"id\":17}}"
                         + (text.strip().startsWith("[") ? "; pass a list through jq '.[]'" : "")));
+    }
+
+    /** Tells if {@code ottla write} takes a first line for a record, without an option. */
+    public static boolean isTakenAsRecord(String line) {
+        Set<String> names = of(line).map(record -> record.members().keySet()).orElse(Set.of());
+        return names.containsAll(Set.of("partition", "offset"))
+                && (names.contains("topic") || names.contains("leaderEpoch"));
     }
 
     boolean isPrinted() {
@@ -117,7 +123,7 @@ public record RecordJson(Map<String, String> members) {
                 read(
                         name + "Original",
                         "an object with base64 and checksum",
-                        (fields, field) -> original(fields.object(field), json)));
+                        (fields, field) -> original(fields.object(field))));
     }
 
     /** Empty if the field is missing or null. */
@@ -133,11 +139,8 @@ public record RecordJson(Map<String, String> members) {
         }
     }
 
-    /** Returns null if the JSON has been edited. */
-    private static Draft.Bytes original(JsonFields original, String json) {
-        return original.number("checksum") == Decoded.checksumOf(json)
-                ? new Draft.Bytes(base64(original, "base64"))
-                : null;
+    private static Draft.Original original(JsonFields original) {
+        return new Draft.Original(new Draft.Bytes(base64(original, "base64")), original.number("checksum"));
     }
 
     /** {@code salvage} names a partition like its directory, as in "orders-0". */

@@ -2,12 +2,15 @@ package io.ottla.tools.encode;
 
 import io.ottla.tools.command.FailedException;
 import io.ottla.tools.command.Failures;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.header.Header;
@@ -36,6 +39,8 @@ public final class Sending {
     private final AtomicLong firstFailedLine = new AtomicLong(Long.MAX_VALUE);
     private final AtomicLong unconfirmed = new AtomicLong();
     private final AtomicReference<Failure> failure = new AtomicReference<>();
+    private volatile boolean hasReplacedTimestamps;
+    private long oldestTimestampMs = Long.MAX_VALUE;
 
     /** No topic's limit is below the first value. */
     private int largestBytes = 256;
@@ -47,9 +52,14 @@ public final class Sending {
 
     /** @throws FailedException after all records in flight are answered, unless all of the input is written */
     public void sendAll(Drafts input, Function<Draft, ProducerRecord<byte[], byte[]>> encoder) {
+        sendEach(input, draft -> List.of(encoder.apply(draft)));
+    }
+
+    /** Like {@link #sendAll}, where a draft may become several records. */
+    public void sendEach(Drafts input, Function<Draft, List<ProducerRecord<byte[], byte[]>>> encoder) {
         String refusal = null;
         try {
-            input.forEach(draft -> send(encoder.apply(draft), input.lineNumber()));
+            input.forEach(draft -> encoder.apply(draft).forEach(record -> send(record, input.lineNumber())));
         } catch (FailedException failed) {
             refusal = failed.getMessage();
         }
@@ -66,6 +76,16 @@ public final class Sending {
 
     public long written() {
         return written.get();
+    }
+
+    /** True if the broker has stored another timestamp than a record had. */
+    public boolean hasReplacedTimestamps() {
+        return hasReplacedTimestamps;
+    }
+
+    /** The lowest timestamp that the input has given a record. */
+    public OptionalLong oldestTimestampMs() {
+        return oldestTimestampMs == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(oldestTimestampMs);
     }
 
     /** After a failure, tells how the written records differ from those before the named line. Empty if they do not. */
@@ -93,8 +113,15 @@ public final class Sending {
             producer.flush();
             stopAfterFailure();
         }
+        Long timestampMs = record.timestamp();
+        oldestTimestampMs = Math.min(oldestTimestampMs, timestampMs == null ? Long.MAX_VALUE : timestampMs);
         try {
-            var unused = producer.send(record, (metadata, refusal) -> complete(lineNumber, refusal));
+            var unused = producer.send(record, (metadata, refusal) -> {
+                if (refusal == null && timestampMs != null && isOtherTime(metadata, timestampMs)) {
+                    hasReplacedTimestamps = true;
+                }
+                complete(lineNumber, refusal);
+            });
         } catch (KafkaException | IllegalStateException closed) {
             complete(lineNumber, closed);
         }
@@ -102,6 +129,10 @@ public final class Sending {
             producer.flush();
         }
         stopAfterFailure();
+    }
+
+    private static boolean isOtherTime(RecordMetadata stored, long timestampMs) {
+        return stored.hasTimestamp() && stored.timestamp() != timestampMs;
     }
 
     /**

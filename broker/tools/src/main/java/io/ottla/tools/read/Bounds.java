@@ -2,12 +2,15 @@ package io.ottla.tools.read;
 
 import io.ottla.tools.command.FailedException;
 import io.ottla.tools.command.TopicPartitions;
+import io.ottla.tools.scan.Range;
+import io.ottla.tools.scan.Scan;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.common.TopicPartition;
@@ -27,8 +30,13 @@ final class Bounds {
     private final Selection selection;
     private final Map<String, Integer> partitionCounts = new HashMap<>();
     private final Map<TopicPartition, Range> logs = new LinkedHashMap<>();
+    private final List<String> remarks = new ArrayList<>();
 
-    Bounds(Consumer<byte[], byte[]> consumer, Selection selection) {
+    /** @param highWatermarks returns the ends of partitions with their open transactions, where the consumer omits those */
+    Bounds(
+            Consumer<byte[], byte[]> consumer,
+            Selection selection,
+            Function<List<TopicPartition>, Map<TopicPartition, Long>> highWatermarks) {
         this.consumer = consumer;
         this.selection = selection;
         List<TopicPartition> partitions = new ArrayList<>();
@@ -47,13 +55,35 @@ final class Bounds {
         consumer.assign(partitions);
         try {
             Map<TopicPartition, Long> starts = consumer.beginningOffsets(partitions);
+            // In this order, a record that arrives between the two requests does not look like an open transaction.
+            Map<TopicPartition, Long> uncommittedEnds = highWatermarks.apply(partitions);
             Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
             partitions.forEach(partition -> logs.put(partition, new Range(starts.get(partition), ends.get(partition))));
+            noteOpenTransactions(uncommittedEnds);
         } catch (TimeoutException silence) {
             throw new FailedException(
                     "not all partitions have told their offsets in time. A partition may lack a leader,"
                             + " or its broker advertises an address that this machine cannot reach; 'ottla status' may tell");
         }
+    }
+
+    private void noteOpenTransactions(Map<TopicPartition, Long> highWatermarks) {
+        Map<TopicPartition, Range> hidden = new LinkedHashMap<>(logs);
+        hidden.replaceAll((partition, log) ->
+                new Range(log.end(), highWatermarks.getOrDefault(partition, 0L)).within(selection.offsets()));
+        hidden.values().removeIf(Range::isEmpty);
+        hidden.entrySet().stream().findFirst().ifPresent(first -> {
+            Range offsets = first.getValue();
+            remarks.add("an open transaction holds back the offsets " + offsets.from() + " to " + (offsets.end() - 1)
+                    + " of " + first.getKey()
+                    + (hidden.size() > 1 ? ", and the ends of " + (hidden.size() - 1) + " more partitions" : "")
+                    + "; --uncommitted prints those records too");
+        });
+    }
+
+    /** Tells why the ranges may lack records that the user expects. */
+    List<String> remarks() {
+        return remarks;
     }
 
     Map<String, Integer> partitionCounts() {
@@ -108,6 +138,10 @@ final class Bounds {
             ends.put(partition, record.offset() + 1);
             return Scan.Next.RECORD;
         });
+        if (inRow.containsValue(inRowMax)) {
+            remarks.add("the search of a partition has ended after " + inRowMax + " records in a row that are too new"
+                    + " for --until; any older record behind them is missing");
+        }
         return ends;
     }
 

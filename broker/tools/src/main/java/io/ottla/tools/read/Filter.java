@@ -3,10 +3,13 @@ package io.ottla.tools.read;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ottla.condition.Search;
 import io.ottla.condition.Where;
 import io.ottla.tools.command.Options;
 import io.ottla.tools.command.WrongUseException;
 import io.ottla.tools.registry.Part;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -16,19 +19,18 @@ import org.apache.kafka.common.header.Header;
 final class Filter implements Predicate<ConsumerRecord<byte[], byte[]>> {
     private final Selection selection;
     private final Decoder decoder;
-    private final Optional<Where> where;
+    private final Optional<Search> search;
 
     /** Has one character for each byte of the text in UTF-8, so that binary records can be searched too. */
     private final Optional<String> wanted;
 
     private long searched;
-    private long withoutField;
 
     Filter(Options options, Selection selection, Decoder decoder) {
         this.selection = selection;
         this.decoder = decoder;
         try {
-            where = Where.parse(String.join(" and ", options.all("--where")));
+            search = Where.parseAll(options.all("--where")).map(Search::new);
         } catch (IllegalArgumentException unreadable) {
             throw new WrongUseException(unreadable.getMessage());
         }
@@ -36,16 +38,21 @@ final class Filter implements Predicate<ConsumerRecord<byte[], byte[]>> {
     }
 
     boolean isSearch() {
-        return where.isPresent() || wanted.isPresent();
+        return search.isPresent() || wanted.isPresent();
     }
 
     long searched() {
         return searched;
     }
 
-    /** True if records were searched, and none had the condition's fields. A name may be misspelt. */
-    boolean hasMissedFields() {
-        return searched > 0 && withoutField == searched;
+    /** Tells what seems to be mistyped in the condition. */
+    List<String> remarks() {
+        List<String> remarks = new ArrayList<>(search.map(Search::doubts).orElse(List.of()));
+        search.map(Search::missedFields)
+                .filter(fields -> !fields.isEmpty())
+                .ifPresent(fields -> remarks.add("no record has the fields of the condition ("
+                        + String.join(", ", fields) + "); check their names"));
+        return remarks;
     }
 
     @Override
@@ -55,15 +62,26 @@ final class Filter implements Predicate<ConsumerRecord<byte[], byte[]>> {
             return false;
         }
         searched++;
-        return (where.isEmpty() || meets(where.get(), record)) && (wanted.isEmpty() || hasText(record));
+        return (search.isEmpty() || meets(search.get(), record)) && (wanted.isEmpty() || hasText(record));
     }
 
-    private boolean meets(Where condition, ConsumerRecord<byte[], byte[]> record) {
-        Where.Verdict verdict = condition.judge(
-                condition.reads(true) ? decoder.text(record, Part.KEY) : Optional.empty(),
-                condition.reads(false) ? decoder.text(record, Part.VALUE) : Optional.empty());
-        withoutField += verdict == Where.Verdict.LACKS_FIELD ? 1 : 0;
-        return verdict == Where.Verdict.HOLDS;
+    private boolean meets(Search condition, ConsumerRecord<byte[], byte[]> record) {
+        Search.Parts parts = new Search.Parts() {
+            @Override
+            public Optional<String> text(boolean isKey) {
+                return decoder.text(record, isKey ? Part.KEY : Part.VALUE);
+            }
+
+            @Override
+            public List<String> headers(String name) {
+                List<String> values = new ArrayList<>();
+                for (Header header : record.headers().headers(name)) {
+                    values.add(header.value() == null ? "null" : new String(header.value(), UTF_8));
+                }
+                return values;
+            }
+        };
+        return condition.judge(parts) == Where.Verdict.HOLDS;
     }
 
     private boolean hasText(ConsumerRecord<byte[], byte[]> record) {

@@ -1,5 +1,7 @@
 package io.ottla.tools.read;
 
+import io.ottla.tools.scan.Range;
+import io.ottla.tools.scan.Scan;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -12,7 +14,6 @@ import java.util.Queue;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.header.Header;
 
 /**
  * Finds the newest matching records of all partitions together. It reads backwards in growing windows, since the
@@ -27,13 +28,7 @@ final class LastRecords {
     /** The windows of all partitions together add about this many matches before the oldest matches are dropped. */
     private static final int ROUND_MATCHES_MAX = 500_000;
 
-    /** Up to this size, the records are held in the heap, and printed in the order of their timestamps. */
-    private static final long SORTED_BYTES_MAX = 16 << 20;
-
-    /** The heap of a record or a header, besides its bytes. */
-    private static final int OVERHEAD_BYTES = 200;
-
-    private record Match(long offset, long timestampMs, int bytes) {}
+    private record Match(long offset, long timestampMs) {}
 
     /** The end of one partition. */
     private static final class Tail {
@@ -65,10 +60,7 @@ final class LastRecords {
         ranges.forEach((partition, range) -> tails.put(partition, new Tail(range)));
     }
 
-    /**
-     * Passes on the records from each partition's first chosen one to its last. Returns false if the visitor has
-     * stopped.
-     */
+    /** Passes on the chosen records in the order of time. Returns false if the visitor has stopped. */
     boolean read(Predicate<ConsumerRecord<byte[], byte[]>> filter, Scan.Visitor visitor) {
         long window = Math.min(count, Math.max(WINDOW_MIN, count / tails.size() + 1));
         while (count > 0 && tails.values().stream().anyMatch(tail -> !tail.unread.isEmpty())) {
@@ -77,18 +69,16 @@ final class LastRecords {
             window = Math.min(window * WINDOW_GROWTH, windowMax());
         }
         Map<TopicPartition, Range> ranges = new HashMap<>();
-        long bytes = 0;
         for (var entry : tails.entrySet()) {
             Deque<Match> matches = entry.getValue().matches;
             if (!matches.isEmpty()) {
                 ranges.put(
                         entry.getKey(),
                         new Range(matches.getFirst().offset(), matches.getLast().offset() + 1));
-                bytes += matches.stream().mapToLong(Match::bytes).sum();
                 matches.clear();
             }
         }
-        return bytes > SORTED_BYTES_MAX ? scan.read(ranges, visitor) : readSorted(ranges, filter, visitor);
+        return new TimeOrder(scan, ranges, filter).read(visitor);
     }
 
     /** A window adds at most {@code count} matches, so only a large count limits the windows. */
@@ -112,7 +102,7 @@ final class LastRecords {
                 tail.reachedMs = OptionalLong.of(record.timestamp());
             }
             if (filter.test(record)) {
-                tail.inWindow.add(new Match(record.offset(), record.timestamp(), bytesOf(record)));
+                tail.inWindow.add(new Match(record.offset(), record.timestamp()));
                 if (tail.inWindow.size() + tail.matches.size() > count) {
                     tail.inWindow.removeFirst();
                 }
@@ -148,50 +138,7 @@ final class LastRecords {
         }
     }
 
-    /** Merges the partitions by time. Each partition keeps its order, whatever its timestamps are. */
-    private boolean readSorted(
-            Map<TopicPartition, Range> ranges, Predicate<ConsumerRecord<byte[], byte[]>> filter, Scan.Visitor visitor) {
-        Map<TopicPartition, Deque<ConsumerRecord<byte[], byte[]>>> held = new HashMap<>();
-        scan.read(ranges, record -> {
-            if (filter.test(record)) {
-                // Until its name and value are read, a header keeps the whole response of its fetch in the heap.
-                record.headers().forEach(header -> {
-                    header.key();
-                    header.value();
-                });
-                held.computeIfAbsent(partitionOf(record), partition -> new ArrayDeque<>())
-                        .add(record);
-            }
-            return Scan.Next.RECORD;
-        });
-        Queue<Deque<ConsumerRecord<byte[], byte[]>>> oldestFirst = new PriorityQueue<>(
-                Comparator.comparingLong(records -> records.getFirst().timestamp()));
-        oldestFirst.addAll(held.values());
-        while (!oldestFirst.isEmpty()) {
-            Deque<ConsumerRecord<byte[], byte[]>> oldest = oldestFirst.remove();
-            if (visitor.visit(oldest.removeFirst()) == Scan.Next.STOP) {
-                return false;
-            }
-            if (!oldest.isEmpty()) {
-                oldestFirst.add(oldest);
-            }
-        }
-        return true;
-    }
-
     private static TopicPartition partitionOf(ConsumerRecord<?, ?> record) {
         return new TopicPartition(record.topic(), record.partition());
-    }
-
-    private static int bytesOf(ConsumerRecord<byte[], byte[]> record) {
-        int bytes = OVERHEAD_BYTES + lengthOf(record.key()) + lengthOf(record.value());
-        for (Header header : record.headers()) {
-            bytes += OVERHEAD_BYTES + lengthOf(header.value());
-        }
-        return bytes;
-    }
-
-    private static int lengthOf(byte[] bytes) {
-        return bytes == null ? 0 : bytes.length;
     }
 }

@@ -1,15 +1,21 @@
 package io.ottla.tools.read;
 
 import io.ottla.terminal.ProgressBar;
+import io.ottla.terminal.Terminal;
 import io.ottla.tools.command.FailedException;
 import io.ottla.tools.command.Program;
 import io.ottla.tools.decode.ByteText;
+import io.ottla.tools.scan.Scan;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.channels.WritableByteChannel;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -26,13 +32,28 @@ final class Printer implements Scan.Observer {
 
     private final WritableByteChannel out;
     private final ProgressBar bar;
+    private final Consumer<String> warnings;
     private final ByteText pending = new ByteText();
+    private BooleanSupplier hasReaderEnded = () -> false;
     private Optional<Supplier<String>> progress = Optional.empty();
     private long printedAtNanos = System.nanoTime();
 
     Printer(WritableByteChannel out, ProgressBar bar) {
+        this(out, bar, Program::say);
+    }
+
+    Printer(WritableByteChannel out, ProgressBar bar, Consumer<String> warnings) {
         this.out = out;
         this.bar = bar;
+        this.warnings = warnings;
+    }
+
+    static Printer ofStandardOutput() {
+        Printer printer = new Printer(
+                new FileOutputStream(FileDescriptor.out).getChannel(),
+                new ProgressBar(System.err, Terminal.ofStandardError()));
+        printer.hasReaderEnded = new PipeReader()::hasEnded;
+        return printer;
     }
 
     /** @param text stands beside the bar; empty for no bar */
@@ -51,15 +72,18 @@ final class Printer implements Scan.Observer {
     @Override
     public void polled(long passed, long total) {
         flush();
-        if (progress.isPresent() && System.nanoTime() - printedAtNanos > QUIET_NANOS) {
-            bar.show(passed, total, progress.get());
+        if (System.nanoTime() - printedAtNanos > QUIET_NANOS) {
+            if (hasReaderEnded.getAsBoolean()) {
+                throw new ClosedException();
+            }
+            progress.ifPresent(text -> bar.show(passed, total, text));
         }
     }
 
     @Override
     public void warn(String message) {
         bar.clear();
-        Program.say(message);
+        warnings.accept(message);
     }
 
     void flush() {

@@ -6,20 +6,19 @@ import static io.ottla.option.Option.text;
 import io.ottla.broker.text.Times;
 import io.ottla.option.Option;
 import io.ottla.option.Usage;
-import io.ottla.terminal.ProgressBar;
 import io.ottla.terminal.Terminal;
 import io.ottla.tools.command.ClientSettings;
 import io.ottla.tools.command.Options;
 import io.ottla.tools.command.Program;
 import io.ottla.tools.probe.SecurityProbe;
 import io.ottla.tools.registry.LazyRegistry;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
 
 /** The main class of {@code ottla read}. */
 public final class ReadCommand {
@@ -29,7 +28,10 @@ public final class ReadCommand {
             text("--until", "TIME", "Before this time. A date alone means the beginning of that day."),
             text("--partition", "LIST", "Only these partitions, such as 3 or 0,2-5."),
             text("--offset", "FIRST[-LAST]", "From this offset on, or a range such as 100-199."),
-            text("--where", "CONDITION", "Such as 'value.total > 100 and key = north', for JSON and schemas."),
+            text(
+                    "--where",
+                    "CONDITION",
+                    "Such as 'value.total > 100 and key = north', for JSON and schemas. It may have 'or', brackets, header.NAME, and =~ for a pattern."),
             text("--find", "TEXT", "Only records with this text in the key, the value or a header's value."),
             text("--count", "N", "Ends after N records."),
             flag("--follow", "Waits for new records at the end. With --last 0, prints only those.")
@@ -89,9 +91,7 @@ public final class ReadCommand {
         Program.silenceClient(options.has("--follow"));
         Selection selection = Selection.of(options, ZonedDateTime.now(ZoneId.systemDefault()));
         Map<String, Object> given = ClientSettings.of(options);
-        Printer printer = new Printer(
-                new FileOutputStream(FileDescriptor.out).getChannel(),
-                new ProgressBar(System.err, Terminal.ofStandardError()));
+        Printer printer = Printer.ofStandardOutput();
         LazyRegistry registry = new LazyRegistry(options.value(LazyRegistry.OPTION), given);
         Decoder decoder = new Decoder(registry, !options.has("--raw"), printer::warn);
         Reading reading = new Reading(options, selection, decoder, new Screen(Terminal.ofStandardOutput()), printer);
@@ -100,20 +100,53 @@ public final class ReadCommand {
                     + Times.shown(selection.times().from(), ZoneId.systemDefault()));
         }
         SecurityProbe.startWithoutWaiting(given);
+        boolean isCommitted = !options.has("--uncommitted");
         Map<String, Object> settings = ClientSettings.ofConsumer(given);
-        settings.put("isolation.level", options.has("--uncommitted") ? "read_uncommitted" : "read_committed");
-        // A fetch that waits at the end of a log would delay the next step, and the end of the command.
-        settings.put("fetch.min.bytes", 0);
-        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings)) {
-            if (!reading.readToEnds(consumer) || !options.has("--follow")) {
-                return;
+        settings.put("isolation.level", isCommitted ? "read_committed" : "read_uncommitted");
+        if (!options.has("--follow")) {
+            readToEnds(reading, settings, isCommitted);
+            return;
+        }
+        try (TopicIds ids = new TopicIds(given, selection.topics(), printer::warn)) {
+            ids.check();
+            if (readToEnds(reading, settings, isCommitted)) {
+                try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(forFollowing(settings))) {
+                    reading.follow(consumer, ids);
+                }
             }
         }
+    }
+
+    private static boolean readToEnds(Reading reading, Map<String, Object> settings, boolean isCommitted) {
+        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings)) {
+            return isCommitted
+                    ? reading.readToEnds(consumer, partitions -> highWatermarks(settings, partitions))
+                    : reading.readToEnds(consumer);
+        }
+    }
+
+    /** A consumer of committed records cannot ask for these. */
+    private static Map<TopicPartition, Long> highWatermarks(
+            Map<String, Object> ofCommitted, List<TopicPartition> partitions) {
+        Map<String, Object> settings = new HashMap<>(ofCommitted);
+        settings.put("isolation.level", "read_uncommitted");
+        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings)) {
+            consumer.assign(partitions);
+            return consumer.endOffsets(partitions);
+        }
+    }
+
+    static Map<String, Object> forFollowing(Map<String, Object> ofReading) {
+        Map<String, Object> settings = new HashMap<>(ofReading);
         settings.put("fetch.min.bytes", 1);
         settings.put("metadata.max.age.ms", 5_000);
+        settings.putIfAbsent("request.timeout.ms", 10_000);
+        // A frozen broker still accepts connections, and the client asks for metadata only where it is connecting. So
+        // the client must be ready to ask another broker before it connects to the frozen one again.
         settings.put("retry.backoff.ms", 100);
-        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings)) {
-            reading.follow(consumer);
-        }
+        settings.put("retry.backoff.max.ms", 100);
+        settings.put("reconnect.backoff.ms", 1_000);
+        settings.put("reconnect.backoff.max.ms", 1_000);
+        return settings;
     }
 }

@@ -2,12 +2,16 @@ package io.ottla.tools.read;
 
 import io.ottla.tools.command.FailedException;
 import io.ottla.tools.command.Options;
+import io.ottla.tools.scan.Range;
+import io.ottla.tools.scan.Scan;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -22,6 +26,8 @@ final class Reading {
     private final Layout layout;
     private final Printer printer;
     private final long countMax;
+    private final boolean printsKeys;
+    private final java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> lossCheck;
     private final Map<String, Integer> partitionCounts = new HashMap<>();
     private Map<TopicPartition, Range> beyondEnds = Map.of();
     private long printed;
@@ -37,11 +43,31 @@ final class Reading {
         this.layout = options.has("--json")
                 ? Layout.json(decoder, partitionCounts, screen)
                 : new Template(template, !options.has("--no-newline"), decoder, screen, ZoneId.systemDefault());
+        this.printsKeys = options.has("--json") || template.contains("{key");
+        Losses losses = new Losses(decoder, printer::warn);
+        if (options.has("--json")) {
+            lossCheck = losses::checkJson;
+        } else if (screen.isPresent() || options.has("--format") || options.has("--no-newline")) {
+            lossCheck = record -> {};
+        } else {
+            lossCheck = options.has("--keys") ? losses::checkKeyAndValue : losses::checkValue;
+        }
     }
 
-    /** Returns false if the count is reached. */
+    /** Like the other form, for a consumer that also gets the records of open transactions. */
     boolean readToEnds(Consumer<byte[], byte[]> consumer) {
-        Bounds bounds = new Bounds(consumer, selection);
+        return readToEnds(consumer, partitions -> Map.of());
+    }
+
+    /**
+     * Returns false if the count is reached.
+     *
+     * @param highWatermarks returns the ends of partitions with their open transactions
+     */
+    boolean readToEnds(
+            Consumer<byte[], byte[]> consumer,
+            Function<List<TopicPartition>, Map<TopicPartition, Long>> highWatermarks) {
+        Bounds bounds = new Bounds(consumer, selection, highWatermarks);
         partitionCounts.putAll(bounds.partitionCounts());
         beyondEnds = bounds.beyondEnds();
         bounds.remarkOnOffsets().ifPresent(printer::warn);
@@ -54,15 +80,13 @@ final class Reading {
         }
         Scan scan = new Scan(consumer, printer);
         try {
-            Map<TopicPartition, Range> ranges = bounds.ranges(scan);
-            boolean wantsMore = selection.last().isPresent()
-                    ? new LastRecords(scan, ranges, selection.last().getAsInt()).read(filter, this::print)
-                    : scan.read(ranges, this::print);
-            if (filter.hasMissedFields()) {
-                printer.warn("no record has the fields of the condition; check their names");
+            boolean wantsMore = read(scan, bounds.ranges(scan));
+            printer.flush();
+            if (wantsMore || selection.last().isPresent()) {
+                bounds.remarks().forEach(printer::warn);
             }
+            filter.remarks().forEach(printer::warn);
             if (printed > 0 && !layout.missedFields().isEmpty()) {
-                printer.flush();
                 printer.warn("no record has these fields of --format: " + String.join(" ", layout.missedFields())
                         + "; check their names");
             }
@@ -73,13 +97,27 @@ final class Reading {
         }
     }
 
+    private boolean read(Scan scan, Map<TopicPartition, Range> ranges) {
+        if (selection.last().isPresent()) {
+            return new LastRecords(scan, ranges, selection.last().getAsInt()).read(filter, this::print);
+        }
+        return printsKeys && TimeOrder.isNeeded(scan, ranges, partitionCounts)
+                ? new TimeOrder(scan, ranges, filter).read(this::print)
+                : scan.read(ranges, this::printIfChosen);
+    }
+
     /** Prints new records, also those of new partitions, until the count is reached. */
-    void follow(Consumer<byte[], byte[]> consumer) {
+    void follow(Consumer<byte[], byte[]> consumer, TopicIds ids) {
         Scan scan = new Scan(consumer, printer);
         scan.add(beyondEnds);
         long lookAtNanos = System.nanoTime() + LOOK_EVERY.toNanos();
+        Scan.Visitor visitor = record -> {
+            ids.checkIfDue(true);
+            return printIfChosen(record);
+        };
         try {
-            while (scan.poll(this::print)) {
+            while (scan.poll(visitor)) {
+                ids.checkIfDue(false);
                 if (System.nanoTime() - lookAtNanos >= 0) {
                     selection.topics().forEach(topic -> addNewPartitions(consumer, topic, scan));
                     lookAtNanos = System.nanoTime() + LOOK_EVERY.toNanos();
@@ -107,11 +145,14 @@ final class Reading {
                 .forEach(partition -> scan.add(Map.of(partition, new Range(0, Long.MAX_VALUE))));
     }
 
+    private Scan.Next printIfChosen(ConsumerRecord<byte[], byte[]> record) {
+        return filter.test(record) ? print(record) : Scan.Next.RECORD;
+    }
+
     private Scan.Next print(ConsumerRecord<byte[], byte[]> record) {
-        if (filter.test(record)) {
-            printer.print(record, layout);
-            printed++;
-        }
+        lossCheck.accept(record);
+        printer.print(record, layout);
+        printed++;
         return printed < countMax ? Scan.Next.RECORD : Scan.Next.STOP;
     }
 }

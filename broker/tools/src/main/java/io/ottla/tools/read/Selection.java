@@ -4,6 +4,7 @@ import io.ottla.broker.text.Times;
 import io.ottla.tools.command.Options;
 import io.ottla.tools.command.TopicPartitions;
 import io.ottla.tools.command.WrongUseException;
+import io.ottla.tools.scan.Range;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;

@@ -149,7 +149,8 @@ final class Template implements Layout {
         List<String> steps = List.of(path.split("\\.", -1));
         return record -> {
             List<String> found = new ArrayList<>();
-            decoder.text(record, part).ifPresent(json -> JsonWalk.visit(json, steps, found::add));
+            decoder.text(record, part)
+                    .ifPresent(json -> JsonWalk.visit(json, steps, (text, isLiteral) -> found.add(text)));
             if (found.isEmpty()) {
                 return null;
             }

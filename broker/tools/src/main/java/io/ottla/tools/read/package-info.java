@@ -5,5 +5,8 @@
  *  Selection ──► Bounds ──► LastRecords ──► Scan ──► Filter ──► Layout ──► Printer
  *  the options   offsets    with --last     polls    and Decoder  a line     a pipe or a terminal
  * </pre>
+ *
+ * <p>{@code TimeOrder} merges the partitions where their order matters, and {@code Losses} warns of output that {@code
+ * ottla write} would misread.
  */
 package io.ottla.tools.read;

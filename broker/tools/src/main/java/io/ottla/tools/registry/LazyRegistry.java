@@ -16,6 +16,7 @@ public final class LazyRegistry {
     private RegistryClient client;
     private RemoteSchemas schemas;
     private RegistryException absence;
+    private Optional<RegistryClient> guessed;
 
     /** @param settings those of a client of Kafka */
     public LazyRegistry(Optional<String> option, Map<?, ?> settings) {
@@ -46,6 +47,21 @@ public final class LazyRegistry {
             throw absence;
         }
         return client;
+    }
+
+    /**
+     * Empty if the registry's address is only the default, and no registry responds there at once.
+     *
+     * @throws RegistryException if a named registry does not respond
+     */
+    public Optional<RegistryClient> clientIfPresent() {
+        if (isNamed() || client != null) {
+            return Optional.of(client());
+        }
+        if (guessed == null) {
+            guessed = RegistryClient.guess(settings);
+        }
+        return guessed;
     }
 
     /** @throws RegistryException like {@link #client} */

@@ -2,6 +2,7 @@ package io.ottla.tools.registry;
 
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.JsonFields;
+import io.ottla.tools.command.WrongUseException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -28,6 +29,7 @@ public final class RegistryClient {
     private static final int BODY_BYTES_MAX = 8 << 20;
     private static final int MESSAGE_LENGTH_MAX = 2_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration GUESS_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     /** A registry that has answered before may be restarting, or choosing a leader. */
@@ -82,6 +84,18 @@ public final class RegistryClient {
         RegistryClient registry = new RegistryClient(RegistrySettings.of(option, given), TIMEOUT, PAUSE);
         registry.check();
         return registry;
+    }
+
+    /** Like {@link #connect}, for a default address, where a firewall may drop each packet. Empty if nothing answers. */
+    static Optional<RegistryClient> guess(Map<?, ?> given) {
+        try {
+            RegistryClient registry =
+                    new RegistryClient(RegistrySettings.of(Optional.empty(), given), GUESS_TIMEOUT, Duration.ZERO);
+            registry.check();
+            return Optional.of(registry);
+        } catch (RegistryException | WrongUseException absent) {
+            return Optional.empty();
+        }
     }
 
     /** Makes sure that a registry answers, and takes the login. */

@@ -42,7 +42,7 @@ final class LineForm implements Input.Form {
 
     LineForm(Options options, Consumer<String> warnings) {
         this.warnings = warnings;
-        options.refuseTogether("--json", "--plain", "--whole");
+        options.refuseTogether("--json", "--plain");
         options.refuseTogether("--json", "--whole", "--keys", "--tombstones");
         options.refuseTogether("--json", "--whole", "--key-separator", "--tombstones");
         options.refuseTogether("--key", "--keys", "--tombstones");
@@ -91,17 +91,15 @@ final class LineForm implements Input.Form {
     }
 
     private Shape guess(String line) {
-        Optional<RecordJson> object = RecordJson.of(line);
-        Set<String> names = object.map(record -> record.members().keySet()).orElse(Set.of());
-        boolean hasPlace = names.containsAll(Set.of("partition", "offset"))
-                && (names.contains("topic") || names.contains("leaderEpoch"));
-        if (hasPlace || isPrinted(line)) {
+        if (RecordJson.isTakenAsRecord(line) || isPrinted(line)) {
             return Shape.RECORDS;
         }
         if (!encodes && Set.of("{", "[").contains(line.strip())) {
             throw new FailedException("this JSON has several lines. Add --json if it has records, --whole if it is one"
                     + " value, or --plain to store each line; jq -c makes one line of each value");
         }
+        Optional<RecordJson> object = RecordJson.of(line);
+        Set<String> names = object.map(record -> record.members().keySet()).orElse(Set.of());
         boolean isRecord = object.map(KcatLine::translated)
                 .filter(RecordJson::hasFormOfRecord)
                 .isPresent();
@@ -155,6 +153,10 @@ final class LineForm implements Input.Form {
                     && draft.timestampMs().filter(LineForm::hasTenDigits).isPresent()) {
                 warnOnce("a timestamp of 10 digits counts as milliseconds, and so lies in 1970; retention may soon"
                         + " delete the record. Multiply seconds by 1000, or add --new-timestamps");
+            }
+            if (keepsTimestamps
+                    && record.members().getOrDefault("timestamp", "").startsWith("-")) {
+                warnOnce("a record with a negative timestamp, which stands for none, gets the present time");
             }
             return Optional.of(draft);
         } catch (FailedException wrong) {

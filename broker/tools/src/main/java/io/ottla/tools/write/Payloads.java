@@ -3,7 +3,6 @@ package io.ottla.tools.write;
 import io.ottla.option.Option;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.UndecodableException;
-import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.payload.Framed;
 import io.ottla.storage.json.Json;
 import io.ottla.tools.command.AddedOptions;
@@ -14,10 +13,10 @@ import io.ottla.tools.decode.Decoded;
 import io.ottla.tools.encode.Brackets;
 import io.ottla.tools.encode.Draft;
 import io.ottla.tools.encode.RecordEncoder;
+import io.ottla.tools.encode.Rounding;
 import io.ottla.tools.registry.LazyRegistry;
 import io.ottla.tools.registry.Part;
 import io.ottla.tools.registry.RegistryException;
-import io.ottla.tools.registry.Subjects;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -35,15 +34,17 @@ final class Payloads {
     private final LazyRegistry registry;
     private final Consumer<String> warnings;
     private final Set<Framed.Pointer> checked = new HashSet<>();
+    private final Rounding rounding;
+    private final SubjectCheck subjects;
     private RecordEncoder encoder;
-    private boolean looksForSubject;
 
     Payloads(String topic, Options options, LazyRegistry registry, Consumer<String> warnings) {
         this.topic = topic;
         this.options = options;
         this.registry = registry;
         this.warnings = warnings;
-        this.looksForSubject = registry.isNamed() && !options.has("--plain");
+        this.rounding = new Rounding(topic, registry::schemas, warnings);
+        this.subjects = new SubjectCheck(topic, registry, warnings);
         for (Option<?> option : AddedOptions.SCHEMA_CHOICE) {
             if (options.has(option.toString()) && !options.has("--encode")) {
                 throw new WrongUseException(option + " goes only with --encode");
@@ -55,12 +56,15 @@ final class Payloads {
     }
 
     /** The result has no partition and no timestamp. */
-    ProducerRecord<byte[], byte[]> recordOf(Draft draft) {
+    ProducerRecord<byte[], byte[]> recordOf(Draft given) {
+        Draft draft = rounding.undo(given);
         if (options.has("--encode")) {
             return encoder().encode(draft);
         }
         Draft.Content key = kept(Part.KEY, draft.key(), draft);
         Draft.Content value = kept(Part.VALUE, draft.value(), draft);
+        checkSubject(Part.VALUE, value, draft);
+        checkSubject(Part.KEY, key, draft);
         if (key instanceof Draft.Bytes keyBytes && value instanceof Draft.Bytes valueBytes) {
             return new ProducerRecord<>(topic, null, keyBytes.bytes(), valueBytes.bytes(), draft.headers());
         }
@@ -73,13 +77,9 @@ final class Payloads {
             return content;
         }
         if (text.named().isEmpty()) {
-            if (looksForSubject && part == Part.VALUE) {
-                looksForSubject = false;
-                checkSubject(options.has("--json") || draft.place().isPresent());
-            }
             return Draft.Bytes.of(text.plain().orElseGet(() -> plainJson(part, text.json())));
         }
-        Optional<Framed> framed = text.original()
+        Optional<Framed> framed = text.uneditedBytes()
                 .flatMap(original -> Decoded.framed(part, original.bytes(), new RecordHeaders(draft.headers())))
                 .filter(found -> !isOtherId(found.pointer(), text.named().get()));
         if (framed.isEmpty()) {
@@ -89,29 +89,14 @@ final class Payloads {
         if (checked.add(framed.get().pointer())) {
             checkAtTarget(part, framed.get(), text.json());
         }
-        return text.original().orElseThrow();
+        return text.original().orElseThrow().bytes();
     }
 
-    /**
-     * Consumers that expect a schema fail at a plain value.
-     *
-     * @param hasRecords true for records as JSON, which get only a warning, since {@code --plain} does not go with them
-     */
-    private void checkSubject(boolean hasRecords) {
-        SubjectName subject = Part.VALUE.subjectOf(topic);
-        try {
-            if (new Subjects(registry.client()).numbers(subject).isEmpty()) {
-                return;
-            }
-        } catch (RegistryException unknown) {
-            return;
+    private void checkSubject(Part part, Draft.Content content, Draft draft) {
+        if (content instanceof Draft.Bytes plain && !options.has("--plain") && subjects.isUnchecked(part)) {
+            boolean isOfRecord = options.has("--json") || draft.place().isPresent();
+            subjects.check(part, plain.bytes(), new RecordHeaders(draft.headers()), isOfRecord);
         }
-        String problem = "the registry has the subject '" + subject + "', so consumers may fail at a value without"
-                + " a schema. Add --encode to write JSON by that schema";
-        if (!hasRecords) {
-            throw new FailedException(problem + ", or --plain to store the text as it is");
-        }
-        warnings.accept(problem);
     }
 
     /** True if the user has edited the id. The console saves an id also for a record that has a GUID. */

@@ -1,9 +1,17 @@
 package io.ottla.tools.write;
 
+import io.ottla.placement.KeySample;
+import io.ottla.placement.Partitioner;
 import io.ottla.tools.command.FailedException;
 import io.ottla.tools.command.Options;
+import io.ottla.tools.command.WrongUseException;
 import io.ottla.tools.encode.Draft;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Chooses the partition of each record, so that the records of a key stay together and in order. The first of these
@@ -12,39 +20,173 @@ import java.util.Optional;
  * <ol>
  *   <li>A record that was read from a topic with as many partitions keeps its partition. That is right whichever
  *       partitioner the applications use. A line that names a partition but no offset gets that partition too.
- *   <li>A record with a key goes by the key's hash, as with Java's producer.
+ *   <li>A record with a key goes by the key's hash; see {@link PartitionerChoice}.
  *   <li>Records without a key stay with those of their former partition.
  * </ol>
  */
 final class Placement {
+    /** The number of partitions of a topic that does not exist, in a dry run. */
+    static final int ANY_COUNT = Integer.MAX_VALUE;
+
+    private enum Warning {
+        MOVED,
+        LATE,
+        ELSEWHERE
+    }
+
     private final Optional<Integer> chosen;
+    private final Optional<Partitioner> named;
     private final boolean keeps;
     private final boolean goesByKey;
+    private final Consumer<String> warnings;
+    private final PartitionerChoice choice;
+    private final Set<Warning> told = new HashSet<>();
+    private Optional<TopicKeys> topic = Optional.empty();
+    private boolean isLeftToProducer;
+    private Partitioner partitioner;
+    private KeySample.Fit topicFit;
+    private Tombstones tombstones;
+    private KeyOrder order;
 
-    Placement(Options options) {
+    Placement(Options options, Consumer<String> warnings) {
         options.refuseTogether("--partition", "--keep-partition", "--repartition");
+        options.refuseTogether("--partition", "--keep-partition", "--partitioner");
+        this.warnings = warnings;
+        choice = new PartitionerChoice(warnings);
         chosen = options.value("--partition", "\\d{1,9}", "the number of a partition")
                 .map(Integer::valueOf);
+        named = options.value("--partitioner")
+                .map(name -> Partitioner.named(name)
+                        .orElseThrow(() -> new WrongUseException(
+                                "--partitioner takes murmur2, crc32 or fnv1a, and not '" + name + "'")));
         keeps = options.has("--keep-partition");
         // The former partitions say nothing about a new key.
-        goesByKey = options.has("--repartition") || options.has("--key");
+        goesByKey = options.has("--repartition") || options.has("--key") || named.isPresent();
     }
 
-    /** Empty if the producer chooses. */
-    Optional<Integer> partitionOf(Optional<Draft.Place> place, boolean hasKey, int count) {
-        Optional<Integer> partition = chosen.or(() -> place.flatMap(named -> partitionOf(named, hasKey, count)));
-        if (partition.orElse(0) >= count) {
-            throw new FailedException("the topic has no partition " + partition.orElseThrow() + ", but only "
+    void lookInto(TopicKeys keys) {
+        topic = Optional.of(keys);
+    }
+
+    /** For a producer whose settings name a partitioner. */
+    void leaveKeysToProducer() {
+        isLeftToProducer = named.isEmpty();
+    }
+
+    /** Takes the first records of a copy, before any is placed. */
+    void preview(List<Draft> drafts) {
+        if (!goesByKey) {
+            choice.preview(drafts);
+        }
+    }
+
+    /** Empty if the producer chooses, which it does by murmur2. */
+    Optional<Integer> partitionOf(Draft draft, byte[] key, int count) {
+        Optional<Integer> fixed = fixedPartitionOf(draft, count);
+        if (fixed.orElse(0) >= count) {
+            throw new FailedException("the topic has no partition " + fixed.orElseThrow() + ", but only "
                     + (count == 1 ? "0" : "0 to " + (count - 1)));
         }
-        return partition;
+        if (fixed.isPresent() || count == ANY_COUNT) {
+            if (key != null && chosen.isEmpty() && !keeps) {
+                fixed.ifPresent(partition -> checkAgainstTopic(key, partition, count));
+            }
+            return fixed;
+        }
+        if (key == null) {
+            Optional<Integer> partition = draft.place().map(place -> place.partition() % count);
+            partition.ifPresent(found -> checkMove(draft.place().orElseThrow(), found, count));
+            return partition;
+        }
+        int home = homeOf(key, count);
+        draft.place().ifPresent(place -> {
+            checkMove(place, home, count);
+            draft.timestampMs().ifPresent(timestampMs -> checkOrder(key, place, timestampMs));
+        });
+        return home < 0 || (named.isEmpty() && partitioner == Partitioner.MURMUR2)
+                ? Optional.empty()
+                : Optional.of(home);
     }
 
-    private Optional<Integer> partitionOf(Draft.Place place, boolean hasKey, int count) {
-        boolean fits = place.offset().isEmpty() || place.partitionCount().orElse(0) == count;
-        if (keeps || (fits && !goesByKey)) {
-            return Optional.of(place.partition());
+    /** Returns the partitions that need a tombstone too, besides that of {@link #partitionOf}. */
+    List<Integer> furtherPartitionsOf(Draft tombstone, byte[] key, int count) {
+        if (topic.isEmpty() || count == 1 || fixedPartitionOf(tombstone, count).isPresent()) {
+            return List.of();
         }
-        return hasKey ? Optional.empty() : Optional.of(place.partition() % count);
+        if (tombstones == null) {
+            tombstones = new Tombstones(topic.get(), each -> homeOf(each, count), warnings);
+        }
+        return tombstones.furtherPartitionsOf(key, count);
+    }
+
+    Optional<Tombstones> tombstones() {
+        return Optional.ofNullable(tombstones);
+    }
+
+    private Optional<Integer> fixedPartitionOf(Draft draft, int count) {
+        return chosen.or(() -> draft.place()
+                .filter(place -> keeps
+                        || (!goesByKey
+                                && (place.offset().isEmpty()
+                                        || place.partitionCount().orElse(0) == count)))
+                .map(Draft.Place::partition));
+    }
+
+    /** Returns the partition by the key's hash; -1 if only the producer knows it. */
+    private int homeOf(byte[] key, int count) {
+        if (partitioner == null) {
+            partitioner = named.orElseGet(
+                    () -> count == 1 || isLeftToProducer ? Partitioner.MURMUR2 : choice.choose(topic, count));
+        }
+        return isLeftToProducer ? -1 : partitioner.partitionOf(key, count);
+    }
+
+    private void checkAgainstTopic(byte[] key, int partition, int count) {
+        if (topicFit == null) {
+            topicFit = topic.filter(keys -> count > 1)
+                    .flatMap(TopicKeys::sample)
+                    .orElseGet(KeySample::new)
+                    .bestFit(count);
+        }
+        if (topicFit.isProven()
+                && topicFit.strays() == 0
+                && topicFit.partitioner().partitionOf(key, count) != partition) {
+            warnOnce(
+                    Warning.ELSEWHERE,
+                    () ->
+                            "records keep the partitions of their lines, but the topic's own keys are placed otherwise, by "
+                                    + topicFit.partitioner().title() + "; --repartition places the records like those");
+        }
+    }
+
+    private void checkMove(Draft.Place place, int partition, int count) {
+        if (partition != place.partition() && !goesByKey) {
+            warnOnce(
+                    Warning.MOVED,
+                    () -> "records get other partitions than they had, since "
+                            + place.partitionCount()
+                                    .map(source -> "their source has " + source + " and the topic has " + count)
+                                    .orElse("the lines do not tell that their source has " + count + " too")
+                            + "; --keep-partition keeps the partitions");
+        }
+    }
+
+    private void checkOrder(byte[] key, Draft.Place place, long timestampMs) {
+        if (order == null) {
+            order = new KeyOrder();
+        }
+        if (order.isLate(key, place.partition(), timestampMs)) {
+            warnOnce(
+                    Warning.LATE,
+                    () -> "a key may end with an old value, since its record from partition " + place.partition()
+                            + " follows a newer record from another partition; sort the lines by their timestamps,"
+                            + " or add --keep-partition");
+        }
+    }
+
+    private void warnOnce(Warning warning, Supplier<String> text) {
+        if (told.add(warning)) {
+            warnings.accept(text.get());
+        }
     }
 }

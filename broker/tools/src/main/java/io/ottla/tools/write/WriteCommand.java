@@ -41,7 +41,7 @@ public final class WriteCommand {
             text("--key-separator", "TEXT", "The same, with another separator."),
             flag("--json", "Each line is a record, such as {\"key\":\"a\",\"value\":{\"id\":17}}."),
             flag("--plain", "Each line is a value, even if it looks like a record or the topic has a schema."),
-            flag("--tombstones", "Each line is a key, which gets a null value."),
+            flag("--tombstones", "Each line is a key, which gets a null value in each partition that has it."),
             flag("--whole", "The whole input is one value, which may be binary."));
 
     private static final List<Option<?>> RECORDS = List.of(
@@ -52,6 +52,11 @@ public final class WriteCommand {
                     "--keep-partition",
                     "Copied records keep their partition. By default, they do so if the topic has as many partitions as their source, and otherwise go by their keys."),
             flag("--repartition", "Copied records always go by their keys."),
+            text(
+                    "--partitioner",
+                    "HASH",
+                    "Places keys by murmur2 (Java), crc32 (librdkafka) or fnv1a (sarama). By default, the topic's newest keys show the hash."),
+            flag("--no-lookup", "Reads no keys of the topic. A tombstone then goes only to the partition of its hash."),
             flag("--new-timestamps", "Copied records get the present time."),
             text("--compression", "CODEC", "gzip, snappy, lz4, zstd or none."),
             flag("--dry-run", "Checks the input, and sends nothing."));
@@ -115,20 +120,42 @@ public final class WriteCommand {
             LazyRegistry registry = new LazyRegistry(options.value(LazyRegistry.OPTION), settings);
             Writing writing = new Writing(topic, options, registry, Program::say);
             SecurityProbe.startWithoutWaiting(settings);
-            int existing;
-            try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(ClientSettings.ofConsumer(settings))) {
-                existing = TopicPartitions.count(consumer, topic);
+            writing.respect(settings);
+            Map<String, Object> ofConsumer = ClientSettings.ofConsumer(settings);
+            // An open transaction may have a key too.
+            ofConsumer.put("isolation.level", "read_uncommitted");
+            try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(ofConsumer)) {
+                int existing = TopicPartitions.count(consumer, topic);
+                if (existing > 0) {
+                    writing.lookInto(consumer);
+                }
+                if (options.has("--dry-run")) {
+                    rehearse(topic, existing, writing, writing.drafts(in));
+                    return;
+                }
+                try (Producer<byte[], byte[]> producer = new KafkaProducer<>(ofProducer(settings, existing))) {
+                    checkTimestamps(send(producer, topic, existing, writing, writing.drafts(in)), topic, settings);
+                }
             }
-            if (options.has("--dry-run")) {
-                int count = existing > 0 ? existing : Integer.MAX_VALUE;
-                long fitting = writing.drafts(in).forEach(draft -> writing.recordOf(draft, count));
-                Program.say("records that fit: " + fitting + "; none was sent"
-                        + (existing > 0 ? "" : ", and there is no topic '" + topic + "' so far"));
-                return;
-            }
-            try (Producer<byte[], byte[]> producer = new KafkaProducer<>(ofProducer(settings, existing))) {
-                send(producer, topic, existing, writing, writing.drafts(in));
-            }
+        }
+    }
+
+    private static void rehearse(String topic, int existing, Writing writing, Drafts drafts) {
+        int count = existing > 0 ? existing : Placement.ANY_COUNT;
+        long fitting = drafts.forEach(draft -> writing.recordsOf(draft, count));
+        writing.report();
+        Program.say("records that fit: " + fitting + "; none was sent"
+                + (existing > 0 ? "" : ", and there is no topic '" + topic + "' so far"));
+    }
+
+    private static void checkTimestamps(Sending sent, String topic, Map<String, Object> settings) {
+        if (sent.hasReplacedTimestamps()) {
+            Program.say("the records have the broker's time in place of their timestamps, since the topic has"
+                    + " message.timestamp.type=LogAppendTime");
+        } else if (sent.oldestTimestampMs().isPresent()) {
+            Duration age = Duration.ofMillis(
+                    System.currentTimeMillis() - sent.oldestTimestampMs().getAsLong());
+            Retention.warningFor(topic, age, settings).ifPresent(Program::say);
         }
     }
 
@@ -166,7 +193,7 @@ public final class WriteCommand {
     }
 
     /** @param existing the number of partitions; 0 if the topic is missing */
-    private static void send(
+    private static Sending send(
             Producer<byte[], byte[]> producer, String topic, int existing, Writing writing, Drafts drafts) {
         Sending sending = new Sending(producer, false);
         AtomicBoolean isTold = new AtomicBoolean();
@@ -179,11 +206,11 @@ public final class WriteCommand {
         }));
         AtomicInteger count = new AtomicInteger(existing);
         try {
-            sending.sendAll(drafts, draft -> {
+            sending.sendEach(drafts, draft -> {
                 if (count.get() == 0) {
                     count.set(awaitCreation(producer, topic));
                 }
-                return writing.recordOf(draft, count.get());
+                return writing.recordsOf(draft, count.get());
             });
         } catch (FailedException failure) {
             if (!isTold.getAndSet(true)) {
@@ -192,9 +219,11 @@ public final class WriteCommand {
             }
         }
         if (!isTold.getAndSet(true)) {
+            writing.report();
             Program.say(
                     "wrote " + sending.written() + (sending.written() == 1 ? " record to " : " records to ") + topic);
         }
+        return sending;
     }
 
     /** Returns the number of partitions. By itself, the producer would wait a minute for a topic that nobody creates. */

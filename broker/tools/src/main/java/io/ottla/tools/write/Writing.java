@@ -12,7 +12,9 @@ import io.ottla.tools.encode.Input;
 import io.ottla.tools.registry.LazyRegistry;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -26,6 +28,7 @@ final class Writing {
 
     private final String topic;
     private final Options options;
+    private final Consumer<String> warnings;
     private final LineForm form;
     private final Placement placement;
     private final Payloads payloads;
@@ -35,8 +38,9 @@ final class Writing {
     Writing(String topic, Options options, LazyRegistry registry, Consumer<String> warnings) {
         this.topic = topic;
         this.options = options;
+        this.warnings = warnings;
         this.form = new LineForm(options, warnings);
-        this.placement = new Placement(options);
+        this.placement = new Placement(options, warnings);
         this.addedHeaders =
                 options.all("--header").stream().map(Writing::headerOf).toList();
         this.givenKey = options.value("--key").map(Draft.Text::of);
@@ -51,8 +55,45 @@ final class Writing {
         return new RecordHeader(parts[0], parts[1].getBytes(UTF_8));
     }
 
+    /** Lets the placement of records depend on the keys that the topic has. */
+    void lookInto(org.apache.kafka.clients.consumer.Consumer<byte[], byte[]> consumer) {
+        if (!options.has("--no-lookup")) {
+            placement.lookInto(new TopicKeys(consumer, topic, warnings::accept));
+        }
+    }
+
+    /** @param settings those of the producer, which may name a partitioner */
+    void respect(Map<String, Object> settings) {
+        if (settings.containsKey("partitioner.class")
+                || Boolean.parseBoolean(
+                        String.valueOf(settings.get("partitioner.ignore.keys")).strip())) {
+            placement.leaveKeysToProducer();
+        }
+    }
+
     Drafts drafts(InputStream in) {
-        return options.has("--whole") ? new WholeInput(in, options.has("--encode")) : new Input(in, form);
+        return options.has("--whole")
+                ? new WholeInput(in, options.has("--encode"))
+                : new Input(in, form).withPreview(placement::preview);
+    }
+
+    /** Returns the draft's record, and for a tombstone a copy for each further partition that has its key. */
+    List<ProducerRecord<byte[], byte[]>> recordsOf(Draft draft, int partitionCount) {
+        ProducerRecord<byte[], byte[]> record = recordOf(draft, partitionCount);
+        if (record.value() != null || record.key() == null) {
+            return List.of(record);
+        }
+        List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>(List.of(record));
+        for (int partition : placement.furtherPartitionsOf(draft, record.key(), partitionCount)) {
+            records.add(
+                    new ProducerRecord<>(topic, partition, record.timestamp(), record.key(), null, record.headers()));
+        }
+        return records;
+    }
+
+    /** Tells what the whole input has shown. */
+    void report() {
+        placement.tombstones().ifPresent(tombstones -> tombstones.report(options.has("--tombstones")));
     }
 
     ProducerRecord<byte[], byte[]> recordOf(Draft draft, int partitionCount) {
@@ -61,9 +102,7 @@ final class Writing {
         addedHeaders.forEach(record.headers()::add);
         return new ProducerRecord<>(
                 topic,
-                placement
-                        .partitionOf(draft.place(), record.key() != null, partitionCount)
-                        .orElse(null),
+                placement.partitionOf(draft, record.key(), partitionCount).orElse(null),
                 options.has("--new-timestamps") ? null : draft.timestampMs().orElse(null),
                 record.key(),
                 record.value(),
@@ -86,7 +125,8 @@ final class Writing {
                 throw new FailedException("cannot read the input: " + unreadable.getMessage());
             }
             if (bytes.length > RECORD_BYTES_MAX) {
-                throw new FailedException("the input has more than " + RECORD_BYTES_MAX + " bytes");
+                throw new FailedException(
+                        "the input has more than " + RECORD_BYTES_MAX + " bytes, the limit of --whole");
             }
             if (isJson && !ByteText.isUtf8(bytes)) {
                 throw new FailedException("the input is not text in UTF-8; save the file in that encoding");

@@ -5,5 +5,8 @@
  *  text ──► Input ──► Draft ──► Payloads ──► Placement ──► Sending ──► Kafka's producer
  *           LineForm            the bytes    the partition
  * </pre>
+ *
+ * <p>{@code Placement} reads the topic through {@code TopicKeys}: a sample for the {@code PartitionerChoice}, and all
+ * keys for {@code Tombstones}.
  */
 package io.ottla.tools.write;

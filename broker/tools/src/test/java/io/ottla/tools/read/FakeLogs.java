@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -20,11 +21,12 @@ import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 
 /** A consumer of the topic "t", whose logs are lists. Each poll returns a few records of each partition. */
-final class FakeLogs extends MockConsumer<byte[], byte[]> {
+public final class FakeLogs extends MockConsumer<byte[], byte[]> {
     private static final int POLLED_MAX = 7;
 
     private final List<TreeMap<Long, ConsumerRecord<byte[], byte[]>>> logs = new ArrayList<>();
@@ -33,7 +35,7 @@ final class FakeLogs extends MockConsumer<byte[], byte[]> {
     private Runnable beforePoll = () -> {};
     private int polled;
 
-    FakeLogs(int partitionCount) {
+    public FakeLogs(int partitionCount) {
         super("none");
         for (int partition = 0; partition < partitionCount; partition++) {
             logs.add(new TreeMap<>());
@@ -43,7 +45,7 @@ final class FakeLogs extends MockConsumer<byte[], byte[]> {
     }
 
     /** Each character is one byte. */
-    ConsumerRecord<byte[], byte[]> add(int partition, long timestampMs, String key, String value) {
+    public ConsumerRecord<byte[], byte[]> add(int partition, long timestampMs, String key, String value) {
         long offset = skip(partition, 1) - 1;
         var record = new ConsumerRecord<>(
                 "t",
@@ -70,6 +72,22 @@ final class FakeLogs extends MockConsumer<byte[], byte[]> {
         beforePoll = () -> starts.put(new TopicPartition("t", partition), beforeOffset);
     }
 
+    /** All records, partition after partition. */
+    public List<ConsumerRecord<byte[], byte[]>> records() {
+        return logs.stream().flatMap(log -> log.values().stream()).toList();
+    }
+
+    public int partitionCount() {
+        return logs.size();
+    }
+
+    /** Fails each poll, as for a user who may only write. */
+    public void denyReading() {
+        beforePoll = () -> {
+            throw new TopicAuthorizationException(Set.of("t"));
+        };
+    }
+
     int polled() {
         return polled;
     }
@@ -84,6 +102,17 @@ final class FakeLogs extends MockConsumer<byte[], byte[]> {
     @Override
     public synchronized Map<TopicPartition, Long> beginningOffsets(Collection<TopicPartition> partitions) {
         return partitions.stream().collect(Collectors.toMap(partition -> partition, starts::get));
+    }
+
+    @Override
+    public synchronized Map<TopicPartition, Long> beginningOffsets(
+            Collection<TopicPartition> partitions, Duration timeout) {
+        return beginningOffsets(partitions);
+    }
+
+    @Override
+    public synchronized Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions, Duration timeout) {
+        return endOffsets(partitions);
     }
 
     @Override

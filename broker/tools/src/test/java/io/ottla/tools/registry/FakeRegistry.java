@@ -28,8 +28,12 @@ public final class FakeRegistry implements AutoCloseable {
     private volatile TestRegistry core;
 
     public FakeRegistry() {
+        this(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    }
+
+    public FakeRegistry(InetSocketAddress address) {
         try {
-            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            server = HttpServer.create(address, 0);
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }

@@ -1,18 +1,25 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.observe.console.schema.RecordDecoder;
+import io.ottla.condition.Search;
 import io.ottla.condition.Where;
 import io.ottla.wire.batch.BatchRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Tells which messages contain a request's text, and meet its condition. Made for one request. */
 final class MessageFilter {
+    /** The time that the patterns of one request may take. */
+    private static final Duration PATTERN_TIME_MAX = Duration.ofSeconds(2);
+
     private final String topic;
     private final MessageWindow window;
     private final byte[] wanted;
     private final Optional<RecordDecoder> decoder;
+    private final Optional<Search> search;
     private long withoutField;
 
     /** @param decoder empty on a node without a registry */
@@ -21,10 +28,11 @@ final class MessageFilter {
         this.window = window;
         this.wanted = window.find().getBytes(StandardCharsets.UTF_8);
         this.decoder = decoder;
+        this.search = window.where().map(where -> new Search(where, System::nanoTime, PATTERN_TIME_MAX.toNanos()));
     }
 
     boolean accepts(BatchRecord record) {
-        return (window.where().isEmpty() || meets(window.where().get(), record)) && hasText(record);
+        return (search.isEmpty() || meets(search.get(), record)) && hasText(record);
     }
 
     /** The number of messages that lack a field of the condition, or cannot be decoded. */
@@ -37,10 +45,30 @@ final class MessageFilter {
         return decoder.isPresent() ? decoder.get().leftOut() : 0;
     }
 
-    private boolean meets(Where where, BatchRecord record) {
-        Where.Verdict verdict = where.judge(
-                where.reads(true) ? jsonOf(record, true) : Optional.empty(),
-                where.reads(false) ? jsonOf(record, false) : Optional.empty());
+    /** Tells why the condition may have missed messages that have its fields. */
+    List<String> doubts() {
+        return search.map(Search::doubts).orElse(List.of());
+    }
+
+    private boolean meets(Search condition, BatchRecord record) {
+        Where.Verdict verdict = condition.judge(new Search.Parts() {
+            @Override
+            public Optional<String> text(boolean isKey) {
+                return jsonOf(record, isKey);
+            }
+
+            @Override
+            public List<String> headers(String name) {
+                return record.headers().stream()
+                        .filter(header -> header.key().equals(name))
+                        .map(header -> header.value() == null
+                                ? "null"
+                                : StandardCharsets.UTF_8
+                                        .decode(header.value().duplicate())
+                                        .toString())
+                        .toList();
+            }
+        });
         withoutField += verdict == Where.Verdict.LACKS_FIELD ? 1 : 0;
         return verdict == Where.Verdict.HOLDS;
     }

@@ -81,6 +81,7 @@ final class MessagePage {
             problems.add(filter.leftOut()
                     + " keys and values were searched only as bytes, to limit the work: choose a partition");
         }
+        problems.addAll(filter.doubts());
         Optional<RecordDecoder> decoder = decoders.get();
         JsonObject page = new JsonObject()
                 .put("messages", shown, message -> json(message, decoder))

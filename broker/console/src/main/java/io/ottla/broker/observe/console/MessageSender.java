@@ -1,6 +1,5 @@
 package io.ottla.broker.observe.console;
 
-import io.ottla.broker.data.append.KeyHash;
 import io.ottla.broker.observe.console.request.Body;
 import io.ottla.broker.observe.console.request.EncodingParameters;
 import io.ottla.broker.observe.console.request.HeaderParameters;
@@ -12,8 +11,10 @@ import io.ottla.broker.observe.console.schema.SchemaSight;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.placement.Partitioner;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.batch.RecordHeader;
@@ -36,7 +37,8 @@ import java.util.OptionalLong;
  *   <li>{@code key}
  *   <li>the {@link HeaderParameters}
  *   <li>{@code partition} to write to; if it is missing, the key decides
- *   <li>{@code tombstone} for a message without a value
+ *   <li>{@code partitioner} for the hash of the key, in place of the hash that the topic's keys show
+ *   <li>{@code tombstone} for a message without a value. If the key decides, each partition with the key gets it
  *   <li>{@code again=PARTITION:OFFSET} to send a copy of the message that is stored there. The body and all other
  *       parameters except {@code partition} and {@code plain} are then ignored
  *   <li>{@code back=PARTITION:OFFSET} to send the record of the {@link DeadLetter} that is stored there to the
@@ -68,8 +70,28 @@ final class MessageSender {
         }
         BatchRecord message =
                 query.has("again") ? stored(topic, "again") : encoded(topicName, fromRequest(await(body)));
-        JsonObject place = produce(topic, partitionOf(topic, message, nowMs), message, nowMs);
+        int partition = partitionOf(topic, message, nowMs);
+        JsonObject place = produce(topic, partition, message, nowMs);
+        if (message.value() == null && message.key() != null && isPlacedByKey(topic)) {
+            deleteElsewhere(topic, partition, message, nowMs);
+        }
         return doubts.isEmpty() ? place : place.putTexts("doubts", doubts);
+    }
+
+    private boolean isPlacedByKey(MetadataResponse.MetadataResponseTopic topic) throws Refusal {
+        return query.number("partition").isEmpty() && topic.partitions().size() > 1;
+    }
+
+    private void deleteElsewhere(
+            MetadataResponse.MetadataResponseTopic topic, int home, BatchRecord tombstone, long nowMs) {
+        for (int partition : new KeyLookup(client, topic, doubts::add).furtherPartitionsOf(tombstone.key(), home)) {
+            try {
+                produce(topic, partition, tombstone, nowMs);
+                doubts.add("Partition " + partition + " has the key too, and also got the tombstone.");
+            } catch (IOException | Refusal failure) {
+                doubts.add("The key may keep its value in partition " + partition + ": " + failure.getMessage() + ".");
+            }
+        }
     }
 
     /** A browser may stall, and must not keep a connection to the broker meanwhile. The client connects again. */
@@ -130,6 +152,7 @@ final class MessageSender {
                 .copyHeaders()
                 .append(nowMs, message.key(), message.value(), message.headers())
                 .build();
+        int batchBytes = batch.remaining();
         ProduceRequest request = new ProduceRequest()
                 .acks(ACKS_ALL)
                 .timeoutMs(TIMEOUT_MS)
@@ -146,6 +169,12 @@ final class MessageSender {
                 .partitionResponses()
                 .getFirst();
         Reply<Void> outcome = Reply.of(answer.errorCode(), answer.errorMessage());
+        if (outcome.error() == ErrorCode.MESSAGE_TOO_LARGE) {
+            throw new Refusal(
+                    Refusal.BAD_MESSAGE,
+                    "the message was refused: " + outcome.reason() + ". Its batch has " + batchBytes
+                            + " bytes, which is more than the topic's max.message.bytes");
+        }
         if (!outcome.isOk()) {
             throw Refusal.of(Refusal.BAD_MESSAGE, "the message was refused", outcome);
         }
@@ -204,9 +233,15 @@ final class MessageSender {
                     .toArray();
             return writable.length == 0 ? 0 : writable[(int) (nowMs % writable.length)];
         }
-        byte[] key = new byte[message.key().remaining()];
-        message.key().get(message.key().position(), key);
-        return KeyHash.partition(key, partitions);
+        return partitions == 1 ? 0 : partitioner(topic).partitionOf(KeyLookup.bytesOf(message.key()), partitions);
+    }
+
+    private Partitioner partitioner(MetadataResponse.MetadataResponseTopic topic) throws Refusal {
+        if (!query.has("partitioner")) {
+            return new KeyLookup(client, topic, doubts::add).partitioner();
+        }
+        return Partitioner.named(query.text("partitioner"))
+                .orElseThrow(() -> Refusal.wrong("\"partitioner\" must be murmur2, crc32 or fnv1a"));
     }
 
     private static int leader(MetadataResponse.MetadataResponseTopic topic, int partition) throws Refusal {

@@ -4,6 +4,9 @@
 /** The broker's HTTP server closes the connection at a longer address. */
 const QUERY_LENGTH_MAX = 300000
 
+/** By default, a key goes by the hash that the topic's keys show. */
+const PARTITIONERS = { murmur2: 'by key, as Java', crc32: 'by key, as librdkafka', fnv1a: 'by key, as sarama' }
+
 const NULL_MARK = '‹null›'
 
 /** A field lays out all its text at once. Many more lines, marks or letters beyond ASCII would freeze the page. */
@@ -73,7 +76,7 @@ function readForm ({ hasKey, key, to, tombstone, headers, value, keyEncoding, va
   if (!linesOf(headers).every(line => line.includes(':'))) return { problem: 'Write each header as name:value' }
   const query = new URLSearchParams(linesOf(headers).map(headerParameter))
   hasKey.checked && query.set('key', unmarked(key.value))
-  to.value !== '' && query.set('partition', to.value)
+  to.value !== '' && query.set(to.value in PARTITIONERS ? 'partitioner' : 'partition', to.value)
   tombstone.checked && query.set('tombstone', '')
   new URLSearchParams(`${keyEncoding.value}&${valueEncoding.value}`).forEach((text, name) => query.set(name, text))
   if (String(query).length > QUERY_LENGTH_MAX) return { problem: 'The key and the headers are too long for the console. Nothing was sent' }

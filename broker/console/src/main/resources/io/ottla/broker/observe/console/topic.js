@@ -327,6 +327,7 @@ class Topic {
     const { to, hasKey, key, value } = details.querySelector('form').elements
     details.querySelector('form').onsubmit = this.send
     choices(it.partitions, 'by key').flat().forEach(choice => to.append(choice))
+    if (it.partitions.length > 1) to.firstChild.after(...Object.entries(PARTITIONERS).map(([value, text]) => h('option', { value }, text)))
     const [ofKey, ofValue] = ['key', 'value'].map(name => encodingChoice(name, this.encodings, this.edited, this.chosenEncodings))
     Object.assign(details.querySelector('.encodings'), { onchange: this.redraw }).append(ofKey.element, ofValue.element)
     // A field shows its default only until the user types.

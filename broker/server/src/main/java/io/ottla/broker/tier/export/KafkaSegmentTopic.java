@@ -1,6 +1,6 @@
 package io.ottla.broker.tier.export;
 
-import io.ottla.broker.data.append.KeyHash;
+import io.ottla.placement.Partitioner;
 import io.ottla.storage.remote.RemotePartition;
 import io.ottla.storage.remote.RemoteSegment;
 import io.ottla.wire.io.ApiMessage;
@@ -29,7 +29,8 @@ public final class KafkaSegmentTopic {
         Uuid id = tiered.topicId();
         int key = List.of(id.leastSignificantBits(), id.mostSignificantBits(), tiered.partition())
                 .hashCode();
-        return KeyHash.partition(ByteBuffer.allocate(Integer.BYTES).putInt(key).array(), partitions);
+        return Partitioner.MURMUR2.partitionOf(
+                ByteBuffer.allocate(Integer.BYTES).putInt(key).array(), partitions);
     }
 
     static List<ByteBuffer> stored(RemoteSegment segment) {

@@ -1,22 +1,22 @@
-package io.ottla.tools.read;
+package io.ottla.tools.scan;
 
 /** The numbers from {@code from} up to, but without, {@code end}: offsets, partitions or timestamps. */
-record Range(long from, long end) {
-    static final Range ALL = new Range(Long.MIN_VALUE, Long.MAX_VALUE);
+public record Range(long from, long end) {
+    public static final Range ALL = new Range(Long.MIN_VALUE, Long.MAX_VALUE);
 
-    boolean contains(long number) {
+    public boolean contains(long number) {
         return number >= from && number < end;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return from >= end;
     }
 
-    boolean hasEnd() {
+    public boolean hasEnd() {
         return end < Long.MAX_VALUE;
     }
 
-    Range within(Range other) {
+    public Range within(Range other) {
         return new Range(Math.max(from, other.from), Math.min(end, other.end));
     }
 }

@@ -1,4 +1,4 @@
-package io.ottla.tools.read;
+package io.ottla.tools.scan;
 
 import io.ottla.tools.command.FailedException;
 import java.time.Duration;
@@ -9,27 +9,31 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
 
 /** Passes on the records of ranges of offsets. Those of one partition come in order. */
-final class Scan {
+public final class Scan {
     private static final Duration POLL = Duration.ofMillis(200);
 
     /** A range with an end fails after this time without progress. That is enough for the election of a leader. */
     private static final Duration STALL_MAX = Duration.ofMinutes(1);
 
-    enum Next {
+    /** The heap of a record or a header, besides its bytes. */
+    private static final int OVERHEAD_BYTES = 200;
+
+    public enum Next {
         RECORD,
         PARTITION,
         STOP
     }
 
-    interface Visitor {
+    public interface Visitor {
         Next visit(ConsumerRecord<byte[], byte[]> record);
     }
 
-    interface Observer {
+    public interface Observer {
         /** Called after each poll, with the numbers of offsets that are passed and that the ranges have. */
-        void polled(long passed, long total);
+        default void polled(long passed, long total) {}
 
         void warn(String message);
     }
@@ -43,13 +47,26 @@ final class Scan {
     private long passed;
     private long total;
 
-    Scan(Consumer<byte[], byte[]> consumer, Observer observer) {
+    public Scan(Consumer<byte[], byte[]> consumer, Observer observer) {
         this.consumer = consumer;
         this.observer = observer;
     }
 
+    /** Also reads the headers. Until its name and value are read, a header keeps its whole response in the heap. */
+    public static int heapBytesOf(ConsumerRecord<byte[], byte[]> record) {
+        int bytes = OVERHEAD_BYTES + lengthOf(record.key()) + lengthOf(record.value());
+        for (Header header : record.headers()) {
+            bytes += OVERHEAD_BYTES + header.key().length() + lengthOf(header.value());
+        }
+        return bytes;
+    }
+
+    private static int lengthOf(byte[] bytes) {
+        return bytes == null ? 0 : bytes.length;
+    }
+
     /** Reads the ranges to their ends. Returns false if the visitor has stopped the scan. */
-    boolean read(Map<TopicPartition, Range> ranges, Visitor visitor) {
+    public boolean read(Map<TopicPartition, Range> ranges, Visitor visitor) {
         open.clear();
         passed = 0;
         total = 0;
@@ -64,7 +81,7 @@ final class Scan {
             stalledNanos = passed > passedBefore ? 0 : stalledNanos + System.nanoTime() - startNanos;
             if (stalledNanos > STALL_MAX.toNanos() && !open.isEmpty()) {
                 TopicPartition stalled = open.keySet().iterator().next();
-                throw new FailedException("the output is incomplete: " + stalled + " has sent no records for "
+                throw new FailedException("the read is incomplete: " + stalled + " has sent no records for "
                         + STALL_MAX.toSeconds() + " s, at offset "
                         + open.get(stalled).from()
                         + "; 'ottla status' may tell why");
@@ -74,7 +91,7 @@ final class Scan {
     }
 
     /** Adds ranges to those that {@link #poll} reads. */
-    void add(Map<TopicPartition, Range> ranges) {
+    public void add(Map<TopicPartition, Range> ranges) {
         Map<TopicPartition, Range> added = new HashMap<>(ranges);
         added.values().removeIf(Range::isEmpty);
         if (!added.isEmpty()) {
@@ -88,7 +105,7 @@ final class Scan {
     }
 
     /** Waits a moment for records. Returns false if the visitor has stopped the scan. */
-    boolean poll(Visitor visitor) {
+    public boolean poll(Visitor visitor) {
         int openBefore = open.size();
         try {
             if (!visit(consumer.poll(POLL), visitor)) {

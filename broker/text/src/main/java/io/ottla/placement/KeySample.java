@@ -1,0 +1,111 @@
+package io.ottla.placement;
+
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Some keys of a topic with their partitions, which show the topic's {@link Partitioner}. A topic does not store that
+ * choice, since each producer makes its own.
+ */
+public final class KeySample {
+    /** A partitioner is proven if keys in random partitions would fit as well less often than this. */
+    private static final double CHANCE_MAX = 1e-4;
+
+    /** The highest number of partitions that {@link #partitionerOfAnyCount} tries. */
+    private static final int TRIED_COUNT_MAX = 256;
+
+    private record Placed(Map<Partitioner, Integer> hashes, int partition) {}
+
+    /**
+     * How well a partitioner explains the sample.
+     *
+     * @param strays the number of keys that are in another partition than the partitioner gives them
+     */
+    public record Fit(Partitioner partitioner, int keys, int strays, boolean isProven) {
+        /** Tells a writer that uses this partitioner what to expect. Empty if all keys are where Java puts them. */
+        public Optional<String> remark() {
+            if (strays > 0) {
+                return Optional.of(strays + " of " + keys + " recent keys of the topic are in other partitions than "
+                        + partitioner.title() + " gives them, as after partitions were added, or with another"
+                        + " partitioner. So a key's old and new records may be in different partitions");
+            }
+            return partitioner == Partitioner.MURMUR2
+                    ? Optional.empty()
+                    : Optional.of("keys go by " + partitioner.title() + ", like those that the topic has");
+        }
+    }
+
+    private final Set<Placed> placed = new HashSet<>();
+
+    /** Ignores a null or empty key, which librdkafka sends to any partition. */
+    public void add(byte[] key, int partition) {
+        if (key != null && key.length > 0) {
+            Map<Partitioner, Integer> hashes = new EnumMap<>(Partitioner.class);
+            for (Partitioner partitioner : Partitioner.values()) {
+                hashes.put(partitioner, partitioner.hashOf(key));
+            }
+            placed.add(new Placed(hashes, partition));
+        }
+    }
+
+    /** Returns the fit of the partitioner that explains most keys, if that is proven, and otherwise of murmur2. */
+    public Fit bestFit(int partitionCount) {
+        Fit best = fitOf(Partitioner.MURMUR2, partitionCount);
+        for (Partitioner partitioner : Partitioner.values()) {
+            Fit fit = fitOf(partitioner, partitionCount);
+            best = fit.isProven() && fit.strays() < best.strays() ? fit : best;
+        }
+        return best;
+    }
+
+    /** Returns the first partitioner that explains all keys. For few keys, that may be chance. */
+    public Optional<Partitioner> partitionerOfAll(int partitionCount) {
+        return Stream.of(Partitioner.values())
+                .filter(partitioner -> explainsAll(partitioner, partitionCount))
+                .findFirst();
+    }
+
+    /** Returns the partitioner that is proven to explain all keys, for a topic with an unknown number of partitions. */
+    public Optional<Partitioner> partitionerOfAnyCount() {
+        for (int count = 2; count <= TRIED_COUNT_MAX; count++) {
+            for (Partitioner partitioner : Partitioner.values()) {
+                if (placed.size() * Math.log(count) > -Math.log(CHANCE_MAX / Partitioner.values().length)
+                        && explainsAll(partitioner, count)) {
+                    return Optional.of(partitioner);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean explainsAll(Partitioner partitioner, int partitionCount) {
+        return placed.stream().allMatch(key -> isInPlace(key, partitioner, partitionCount));
+    }
+
+    public Fit fitOf(Partitioner partitioner, int partitionCount) {
+        int fitting = (int) placed.stream()
+                .filter(key -> isInPlace(key, partitioner, partitionCount))
+                .count();
+        return new Fit(partitioner, placed.size(), placed.size() - fitting, isBeyondChance(fitting, partitionCount));
+    }
+
+    private static boolean isInPlace(Placed key, Partitioner partitioner, int partitionCount) {
+        return partitioner.partitionOfHash(key.hashes().get(partitioner), partitionCount) == key.partition();
+    }
+
+    /** By Chernoff's bound, the chance is at most e to the power of minus {@code surprise}. */
+    private boolean isBeyondChance(int fitting, int partitionCount) {
+        int strays = placed.size() - fitting;
+        double expected = (double) placed.size() / partitionCount;
+        if (fitting <= expected) {
+            return false;
+        }
+        double surprise = fitting * Math.log(fitting / expected)
+                + (strays == 0 ? 0 : strays * Math.log(strays / (placed.size() - expected)));
+        return surprise > -Math.log(CHANCE_MAX);
+    }
+}

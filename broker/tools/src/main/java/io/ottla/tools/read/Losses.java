@@ -1,0 +1,115 @@
+package io.ottla.tools.read;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.ottla.tools.decode.Decoded;
+import io.ottla.tools.encode.RecordJson;
+import io.ottla.tools.registry.Part;
+import java.util.EnumSet;
+import java.util.HexFormat;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+
+/** Warns, once for each cause, of output from which {@code ottla write} cannot get the printed fields back. */
+final class Losses {
+    private enum Cause {
+        NULL("is null, which a line cannot tell from an empty value"),
+        BLANK("is empty or blank, and 'ottla write' skips its line"),
+        EMPTY_KEY("is empty, which a line cannot tell from a null key"),
+        LINE_BREAK("has a line break, so its record is not one line"),
+        TAB("has a tab, which a line cannot tell from the key's end"),
+        BYTE_ORDER_MARK("begins with a byte order mark, which 'ottla write' drops"),
+        RECORD("is itself a record as JSON, so 'ottla write' needs --plain to store it as a value");
+
+        private final String text;
+
+        Cause(String text) {
+            this.text = text;
+        }
+    }
+
+    private final Decoder decoder;
+    private final Consumer<String> warnings;
+    private final Set<Cause> told = EnumSet.noneOf(Cause.class);
+    private boolean hasToldHeader;
+    private boolean isFirstLine = true;
+
+    Losses(Decoder decoder, Consumer<String> warnings) {
+        this.decoder = decoder;
+        this.warnings = warnings;
+    }
+
+    /** Kafka's client reads a header's name as UTF-8, and replaces other bytes. */
+    void checkJson(ConsumerRecord<byte[], byte[]> record) {
+        for (Header header : record.headers()) {
+            if (!hasToldHeader && header.key().indexOf('\uFFFD') >= 0) {
+                hasToldHeader = true;
+                warnings.accept("a header's name at offset " + record.offset() + " of " + record.topic() + "-"
+                        + record.partition() + " has U+FFFD, which may stand for bytes that are not UTF-8");
+            }
+        }
+    }
+
+    /** For a line with only the value. */
+    void checkValue(ConsumerRecord<byte[], byte[]> record) {
+        byte[] value = decoder.bytes(record, Part.VALUE);
+        if (isFirstLine && value != null && RecordJson.isTakenAsRecord(new String(value, UTF_8))) {
+            tell(Cause.RECORD, record, Part.VALUE);
+        }
+        isFirstLine = false;
+        checkStart(record, Part.VALUE, value);
+        checkEnd(record, value, true);
+    }
+
+    /** For a line with the key, a tab and the value. */
+    void checkKeyAndValue(ConsumerRecord<byte[], byte[]> record) {
+        byte[] key = decoder.bytes(record, Part.KEY);
+        if (key != null && key.length == 0) {
+            tell(Cause.EMPTY_KEY, record, Part.KEY);
+        } else if (key != null && (has(key, '\t') || has(key, '\n'))) {
+            tell(has(key, '\t') ? Cause.TAB : Cause.LINE_BREAK, record, Part.KEY);
+        }
+        checkStart(record, Part.KEY, key);
+        checkEnd(record, decoder.bytes(record, Part.VALUE), key == null || isBlank(key));
+    }
+
+    private void checkStart(ConsumerRecord<byte[], byte[]> record, Part part, byte[] bytes) {
+        if (bytes != null
+                && bytes.length > 1
+                && bytes[0] < 0
+                && HexFormat.of().formatHex(bytes, 0, Math.min(3, bytes.length)).matches("efbbbf|(fffe|feff).*")) {
+            tell(Cause.BYTE_ORDER_MARK, record, part);
+        }
+    }
+
+    private void checkEnd(ConsumerRecord<byte[], byte[]> record, byte[] value, boolean isStartBlank) {
+        if (value == null) {
+            tell(Cause.NULL, record, Part.VALUE);
+        } else if (isStartBlank && isBlank(value)) {
+            tell(Cause.BLANK, record, Part.VALUE);
+        } else if (has(value, '\n') || (value.length > 0 && value[value.length - 1] == '\r')) {
+            tell(Cause.LINE_BREAK, record, Part.VALUE);
+        }
+    }
+
+    private static boolean isBlank(byte[] bytes) {
+        return bytes.length == 0 || (bytes[0] <= ' ' && new String(bytes, UTF_8).isBlank());
+    }
+
+    private static boolean has(byte[] bytes, char ascii) {
+        for (byte each : bytes) {
+            if (each == ascii) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void tell(Cause cause, ConsumerRecord<byte[], byte[]> record, Part part) {
+        if (told.add(cause)) {
+            warnings.accept(Decoded.placeOf(record, part) + " " + cause.text + "; --json keeps each record as it is");
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.ottla.tools.write;
+
+import io.ottla.placement.KeySample;
+import io.ottla.tools.command.FailedException;
+import io.ottla.tools.command.Failures;
+import io.ottla.tools.scan.KeySampling;
+import io.ottla.tools.scan.Range;
+import io.ottla.tools.scan.Scan;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ObjIntConsumer;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+
+/** Reads the keys that the written topic already has. The user may lack the right to do so. */
+final class TopicKeys {
+    private static final Duration OFFSETS_TIMEOUT = Duration.ofSeconds(10);
+
+    /** A search of more offsets takes long enough to be announced. */
+    private static final long QUIET_OFFSETS_MAX = 1_000_000;
+
+    private final Consumer<byte[], byte[]> consumer;
+    private final String topic;
+    private final Scan.Observer observer;
+    private final Scan scan;
+    private Optional<KeySample> sample;
+    private String problem = "";
+
+    TopicKeys(Consumer<byte[], byte[]> consumer, String topic, Scan.Observer observer) {
+        this.consumer = consumer;
+        this.topic = topic;
+        this.observer = observer;
+        this.scan = new Scan(consumer, observer);
+    }
+
+    /** Returns some of the newest keys. Empty if the topic cannot be read. */
+    Optional<KeySample> sample() {
+        if (sample == null) {
+            sample = read(logs -> new KeySampling(scan, logs).withNewest().sample());
+        }
+        return sample;
+    }
+
+    /** Passes on the key and the partition of each record with a value. Returns false if the topic cannot be read. */
+    boolean forEach(ObjIntConsumer<byte[]> action) {
+        return read(logs -> {
+                    long offsets = logs.values().stream()
+                            .mapToLong(log -> log.end() - log.from())
+                            .sum();
+                    if (offsets > QUIET_OFFSETS_MAX) {
+                        observer.warn(String.format(
+                                Locale.ROOT,
+                                "searching up to %,d records for the keys of tombstones; --no-lookup skips that",
+                                offsets));
+                    }
+                    return scan.read(logs, record -> {
+                        if (record.key() != null && record.value() != null) {
+                            action.accept(record.key(), record.partition());
+                        }
+                        return Scan.Next.RECORD;
+                    });
+                })
+                .isPresent();
+    }
+
+    /** Why the topic cannot be read. */
+    String problem() {
+        return problem;
+    }
+
+    private <T> Optional<T> read(Function<Map<TopicPartition, Range>, T> reader) {
+        if (!problem.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(reader.apply(logs()));
+        } catch (KafkaException | FailedException failure) {
+            problem = Failures.describe(failure).split("; ", 2)[0];
+            return Optional.empty();
+        } finally {
+            // This frees the records that were fetched ahead.
+            consumer.unsubscribe();
+        }
+    }
+
+    private Map<TopicPartition, Range> logs() {
+        List<TopicPartition> partitions = consumer.partitionsFor(topic).stream()
+                .map(info -> new TopicPartition(topic, info.partition()))
+                .toList();
+        consumer.assign(partitions);
+        Map<TopicPartition, Long> starts = consumer.beginningOffsets(partitions, OFFSETS_TIMEOUT);
+        Map<TopicPartition, Long> ends = consumer.endOffsets(partitions, OFFSETS_TIMEOUT);
+        Map<TopicPartition, Range> logs = new HashMap<>();
+        partitions.forEach(partition -> logs.put(partition, new Range(starts.get(partition), ends.get(partition))));
+        return logs;
+    }
+}
