@@ -323,7 +323,10 @@ final class CaseTable {
             alone(
                     "Three zones with TLS, batches of 16 KB, two groups",
                     rates("2 ms apart", BETWEEN_ZONES, Producers.FULL_BATCHES)),
-            OpenMessagingCases.FAMILY,
+            OpenMessagingCases.WHOLE_MACHINE,
+            OpenMessagingCases.SMALL_MEMORY,
+            OpenMessagingCases.CLOUD_DISKS,
+            OpenMessagingCases.FAILOVERS,
             HistoryCases.TLS.family(),
             HistoryCases.PLAIN.family(),
             alone("Three nodes with and without flush.messages=1, batches of 4 KB", DurableStep.cases()),

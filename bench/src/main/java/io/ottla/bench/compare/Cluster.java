@@ -64,6 +64,24 @@ final class Cluster implements Closeable {
             NodeSecurity security,
             Optional<Relay> relay)
             throws IOException {
+        Cluster cluster = unformatted(contestant, parent, size, more, security, relay);
+        cluster.processes.format();
+        return cluster;
+    }
+
+    /** Three nodes, which the caller may still give other disks. */
+    static Cluster unformatted(Contestant contestant, Path parent, Map<String, String> more) throws IOException {
+        return unformatted(contestant, parent, SIZE, more, NodeSecurity.NONE, Optional.empty());
+    }
+
+    private static Cluster unformatted(
+            Contestant contestant,
+            Path parent,
+            int size,
+            Map<String, String> more,
+            NodeSecurity security,
+            Optional<Relay> relay)
+            throws IOException {
         List<TargetSettings> stock = new ArrayList<>();
         while (stock.size() < size) {
             stock.add(Brokers.settings(parent, more));
@@ -76,7 +94,6 @@ final class Cluster implements Closeable {
                 .relay(port -> portTo(port, relay))
                 .set("min.insync.replicas", "2")
                 .create();
-        processes.format();
         return new Cluster(processes);
     }
 

@@ -31,6 +31,8 @@ enum Measure {
     WORK_S("time of the work, s", false),
     WITH_START_S("time with the node's start, s", false),
     DISK_READ_MB("read from the disks, MB", false),
+    KIB_PER_DISK_WRITE("records in a write request to a disk, KiB", true),
+    CATCH_UP_S("time until the consumer has caught up, s", false),
     KEPT_PERCENT("producers' rate, % of the offered", true),
     START_MS("start to first record, ms", false),
     CREATE_S("creation, s", false),

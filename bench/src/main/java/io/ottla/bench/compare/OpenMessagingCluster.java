@@ -1,5 +1,13 @@
 package io.ottla.bench.compare;
 
+import io.ottla.bench.proc.ProcessUsage;
+import io.ottla.compat.accidents.Patience;
+import org.apache.kafka.clients.admin.Admin;
+import java.util.OptionalLong;
+import io.ottla.compat.process.Target;
+import io.ottla.compat.process.ProcessCluster;
+import io.ottla.bench.history.ThreeNodes;
+import io.ottla.bench.stock.OpenMessagingClients.Load;
 import io.ottla.bench.proc.CompilerUsage;
 import io.ottla.bench.proc.CpuTime;
 import io.ottla.bench.stock.OpenMessagingClients;
@@ -15,17 +23,12 @@ import org.HdrHistogram.Histogram;
 
 /** Three nodes without TLS under the load of {@link OpenMessagingClients}. For use by one thread. */
 final class OpenMessagingCluster implements Closeable {
-    static final int RECORDS_PER_S = 10_000;
-
-    /** At the fixed rate, each log rolls about every 160 s, and loses its old segment a minute later. */
+    /** The limit of bytes keeps the unlimited load within 40 GB. */
     private static final Map<String, String> TOPIC =
-            Map.of("segment.bytes", Integer.toString(16 << 20), "retention.ms", "60000");
+            Map.of("segment.bytes", Integer.toString(16 << 20), "retention.ms", "60000", "retention.bytes", Integer.toString(96 << 20));
 
     private static final Map<String, String> NODE =
             Map.of("offsets.topic.replication.factor", "3", "log.retention.check.interval.ms", "10000");
-
-    /** Retention is at work after this time. */
-    private static final Duration WARM_UP_MIN = Duration.ofMinutes(4);
 
     private static final Duration WARM_UP_MAX = Duration.ofMinutes(15);
     private static final double WARM_COMPILERS_PERCENT = 10;
@@ -34,34 +37,52 @@ final class OpenMessagingCluster implements Closeable {
     /** The compilers work in bursts, so their share is taken over several periods. */
     private static final int WARM_PERIODS = 3;
 
+    /** In a failover, the consumer is so far behind. */
+    private static final Duration LAG = Duration.ofSeconds(10);
+
+    private static final Duration LOOK_EVERY = Duration.ofMillis(20);
+    private static final Duration FAILOVER_MAX = Duration.ofMinutes(3);
+
+    /** The nodes' hardware, and the load that warms them up for at least {@code warmUpMin}. */
+    record Setup(Hardware.Kind hardware, Load warmUp, Duration warmUpMin) {}
+
     private final Turn turn;
+    private final Setup setup;
+    private final Hardware hardware;
     private final Cluster cluster;
     private final OpenMessagingClients clients;
     private final Duration period;
 
-    private OpenMessagingCluster(Turn turn, Path parent) throws IOException {
+    private OpenMessagingCluster(Turn turn, Setup setup, Path parent) throws IOException {
         this.turn = turn;
+        this.setup = setup;
+        hardware = new Hardware(setup.hardware());
         period = turn.scale().of(PERIOD);
-        cluster = Cluster.create(turn.contestant(), parent, Cluster.SIZE, NODE);
+        cluster = Cluster.unformatted(turn.contestant(), parent, NODE);
         clients = new OpenMessagingClients(
-                Map.of("bootstrap.servers", cluster.nodes().getFirst().bootstrap()));
+                cluster.processes().connection());
     }
 
-    /** @param recordsPerSecond or {@link OpenMessagingClients#UNLIMITED} */
-    static Step step(int recordsPerSecond, Duration measured) {
-        return turn -> turn.kept(
-                        OpenMessagingCluster.class,
-                        parent -> new OpenMessagingCluster(turn, parent),
-                        OpenMessagingCluster::start)
-                .measure(recordsPerSecond, turn.scale().measuredOr(measured));
+    /** The cluster that the cases of the turn's family share. */
+    static OpenMessagingCluster of(Turn turn, Setup setup) throws IOException, InterruptedException {
+        return turn.kept(
+                OpenMessagingCluster.class,
+                parent -> new OpenMessagingCluster(turn, setup, parent),
+                OpenMessagingCluster::start);
+    }
+
+    static Step step(Setup setup, Load load, Duration measured) {
+        return turn -> of(turn, setup).measure(load, turn.scale().measuredOr(measured));
     }
 
     private void start() throws IOException, InterruptedException {
+        hardware.giveTo(cluster.processes());
+        cluster.processes().format();
         turn.fillMemory();
         cluster.start();
         clients.start(TOPIC);
         CompilerUsage.prefer(cluster.pids(), true);
-        clients.send(RECORDS_PER_S);
+        clients.send(setup.warmUp());
         try {
             warmUp();
         } finally {
@@ -79,7 +100,7 @@ final class OpenMessagingCluster implements Closeable {
             double percent = compilersPercent(Usage.of(cluster.pids()).since(from));
             System.out.printf(Locale.ROOT, "    warm-up: the compilers take %.0f %% of the CPU time%n", percent);
             if (percent < WARM_COMPILERS_PERCENT
-                    && passed.compareTo(turn.scale().of(WARM_UP_MIN)) >= 0) {
+                    && passed.compareTo(turn.scale().of(setup.warmUpMin())) >= 0) {
                 return;
             }
         }
@@ -91,20 +112,22 @@ final class OpenMessagingCluster implements Closeable {
         return 100 * compilers / (compilers + usage.get(Measure.CPU_CORES));
     }
 
-    private Map<Measure, Double> measure(int recordsPerSecond, Duration measured)
+    private Map<Measure, Double> measure(Load load, Duration measured)
             throws IOException, InterruptedException {
-        clients.send(recordsPerSecond);
+        clients.send(load);
         try {
             Thread.sleep(period);
-            Map<Measure, Double> values = watch(Math.ceilDiv(measured.toMillis(), period.toMillis()));
-            Profile.take(turn, "OpenMessaging-" + recordsPerSecond, cluster.pids(), period, Thread::sleep);
+            Map<Measure, Double> values = watch(load, Math.ceilDiv(measured.toMillis(), period.toMillis()));
+            String name = "OpenMessaging " + setup.hardware() + " " + load.recordsPerSecond() + " " + load.recordBytes();
+            Profile.take(turn, name, cluster.pids(), period, Thread::sleep);
             return values;
         } finally {
             clients.finish();
         }
     }
 
-    private Map<Measure, Double> watch(long periods) throws InterruptedException {
+    private Map<Measure, Double> watch(Load load, long periods) throws IOException, InterruptedException {
+        OptionalLong writesFrom = hardware.writeRequests();
         Usage from = Usage.of(cluster.pids());
         CpuTime machineFrom = CpuTime.now();
         clients.takePublishNanos();
@@ -138,7 +161,51 @@ final class OpenMessagingCluster implements Closeable {
         values.put(Measure.WORST_MS, ms(all, 100));
         values.put(Measure.USUAL_WORST_MS, Results.median(worstMs));
         values.put(Measure.END_TO_END_P99_MS, endToEndMs);
+        if (writesFrom.isPresent()) {
+            long requests = hardware.writeRequests().orElseThrow() - writesFrom.getAsLong();
+            values.put(
+                    Measure.KIB_PER_DISK_WRITE,
+                    Cluster.SIZE * all.getTotalCount() * load.recordBytes() / 1024.0 / requests);
+        }
         return values;
+    }
+
+    /** Kills a node that is not the active controller while the consumer is behind, and starts it again afterwards. */
+    Map<Measure, Double> failOver(Load load) throws IOException, InterruptedException {
+        ProcessCluster nodes = cluster.processes();
+        List<Integer> victim = List.of(nodes.idOfActiveController() % Cluster.SIZE + 1);
+        clients.send(load);
+        try {
+            Thread.sleep(period.multipliedBy(2));
+            clients.pauseConsumer(true);
+            Thread.sleep(turn.scale().of(LAG));
+            clients.takePublishNanos();
+            nodes.kill(victim);
+            return catchUp(load);
+        } finally {
+            clients.pauseConsumer(false);
+            clients.finish();
+            nodes.start(victim);
+            try (Admin admin = nodes.admin()) {
+                new ThreeNodes(nodes, admin, new Patience(FAILOVER_MAX)).settle();
+            }
+        }
+    }
+
+    /** The consumer has caught up when it lacks less than the records of a tenth of a second. */
+    private Map<Measure, Double> catchUp(Load load) throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
+        List<Long> survivors = cluster.nodes().stream().filter(Target::isRunning).map(Target::pid).toList();
+        long readBefore = ProcessUsage.diskReadBytes(survivors);
+        clients.pauseConsumer(false);
+        new Patience(FAILOVER_MAX).await("the consumer to catch up", () -> {
+            Thread.sleep(LOOK_EVERY);
+            return clients.unread() < load.recordsPerSecond() / 10;
+        });
+        return Map.of(
+                Measure.CATCH_UP_S, (System.nanoTime() - startNanos) / 1e9,
+                Measure.WORST_MS, ms(clients.takePublishNanos(), 100),
+                Measure.DISK_READ_MB, (ProcessUsage.diskReadBytes(survivors) - readBefore) / 1e6);
     }
 
     private static double ms(Histogram nanos, double percentile) {
@@ -147,7 +214,9 @@ final class OpenMessagingCluster implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (cluster) {
+        try (hardware;
+                cluster) {
+            hardware.liftDiskLimits();
             clients.close();
         }
     }

@@ -4,16 +4,14 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Gives each node the speed of a cloud's usual volume, by a {@code blkio} group of cgroup v1. For use by one thread. */
 public final class DiskLimits implements Closeable {
-    private static final long BYTES_PER_S = 125_000_000;
-    private static final long OPERATIONS_PER_S = 3_000;
-    private static final String CONTROLLER = ":blkio:";
+    static final long BYTES_PER_S = 125_000_000;
+    static final long OPERATIONS_PER_S = 3_000;
 
-    private final List<Path> groups = new ArrayList<>();
+    private final ControlGroups groups = new ControlGroups("blkio");
 
     /**
      * Makes a group below that of this program, and returns the words that run a command in it.
@@ -23,17 +21,12 @@ public final class DiskLimits implements Closeable {
      */
     public List<String> add(Path folder, boolean limitsWrites) throws IOException {
         String disk = diskOf(folder);
-        Path group = Files.createTempDirectory(ownGroup(), "ottla-bench");
-        groups.add(group);
+        Path group = groups.add();
         for (String way : limitsWrites ? List.of("read", "write") : List.of("read")) {
             Files.writeString(group.resolve("blkio.throttle." + way + "_bps_device"), disk + " " + BYTES_PER_S);
             Files.writeString(group.resolve("blkio.throttle." + way + "_iops_device"), disk + " " + OPERATIONS_PER_S);
         }
-        return List.of(
-                "sh",
-                "-c",
-                "echo $$ > \"$0\" && exec \"$@\"",
-                group.resolve("cgroup.procs").toString());
+        return ControlGroups.launcherOf(group);
     }
 
     /** The limits in words, for the results. */
@@ -45,17 +38,8 @@ public final class DiskLimits implements Closeable {
                         : "Writes are NOT limited, since cgroup v1 does not count the kernel's write-back.");
     }
 
-    private static Path ownGroup() throws IOException {
-        return Files.readAllLines(Path.of("/proc/self/cgroup")).stream()
-                .filter(line -> line.contains(CONTROLLER))
-                .map(line ->
-                        Path.of("/sys/fs/cgroup/blkio", line.substring(line.indexOf(CONTROLLER) + CONTROLLER.length())))
-                .findFirst()
-                .orElseThrow(() -> new IOException("this machine has no blkio of cgroup v1"));
-    }
-
     /** Returns {@code major:minor} of the whole disk, since a partition takes no limits. */
-    private static String diskOf(Path folder) throws IOException {
+    static String diskOf(Path folder) throws IOException {
         long number = (Long) Files.getAttribute(folder, "unix:dev");
         long major = (number >> 8) & 0xfff;
         long minor = (number & 0xff) | ((number >> 12) & 0xfff00);
@@ -67,8 +51,6 @@ public final class DiskLimits implements Closeable {
     /** Removes the groups, whose processes must have ended. */
     @Override
     public void close() throws IOException {
-        while (!groups.isEmpty()) {
-            Files.delete(groups.removeLast());
-        }
+        groups.close();
     }
 }

@@ -24,14 +24,12 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * by one thread.
  */
 public final class OpenMessagingClients implements AutoCloseable {
-    /** In place of a rate. A record is then due when the producer is ready to take it. */
-    public static final int UNLIMITED = 0;
-
     private static final String TOPIC = "messages";
     private static final int PARTITIONS = 100;
     private static final int NODES = 3;
-    private static final List<byte[]> VALUES = Payload.values(1_000, 1_024);
+    private static final int VALUES = 1_000;
     private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration PAUSE = Duration.ofMillis(1);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private static final Map<String, Object> PRODUCER = Map.of(
@@ -61,12 +59,30 @@ public final class OpenMessagingClients implements AutoCloseable {
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final Recorder publishNanos = new Recorder(3);
     private final Recorder endToEndNanos = new Recorder(3);
+    private final AtomicLong sent = new AtomicLong();
     private final AtomicLong read = new AtomicLong();
     private volatile boolean isAssigned;
     private volatile Exception failure;
     private Repeated polls;
     private Repeated sends;
-    private long sent;
+    private volatile boolean isPaused;
+
+    /** @param recordsPerSecond 0 for no limit. A record is then due when the producer is ready to take it */
+    public record Load(int recordsPerSecond, int recordBytes) {
+        public static Load of(int recordsPerSecond, int recordBytes) {
+            return new Load(recordsPerSecond, recordBytes);
+        }
+
+        public static Load unlimited(int recordBytes) {
+            return new Load(0, recordBytes);
+        }
+
+        long dueNanos(long startNanos, long sentSince) {
+            return recordsPerSecond == 0
+                    ? System.nanoTime()
+                    : startNanos + sentSince * 1_000_000_000L / recordsPerSecond;
+        }
+    }
 
     public OpenMessagingClients(Map<String, Object> connection) {
         this.connection = connection;
@@ -93,7 +109,16 @@ public final class OpenMessagingClients implements AutoCloseable {
         });
     }
 
+    /** While the consumer is paused, it falls behind. */
+    public void pauseConsumer(boolean pauses) {
+        isPaused = pauses;
+    }
+
     private void poll() {
+        if (isPaused) {
+            LockSupport.parkNanos(PAUSE.toNanos());
+            return;
+        }
         ConsumerRecords<byte[], byte[]> polled = consumer.poll(POLL);
         long nowNanos = System.nanoTime();
         polled.forEach(record -> endToEndNanos.recordValue(nowNanos - PacedProducers.dueNanos(record.value())));
@@ -106,22 +131,26 @@ public final class OpenMessagingClients implements AutoCloseable {
     }
 
     /** Sends until {@link #finish}. Latency counts from the time at which a record is due, even if the producer blocks. */
-    public void send(int recordsPerSecond) {
+    public void send(Load load) {
+        List<byte[]> values = Payload.values(VALUES, load.recordBytes());
         long startNanos = System.nanoTime();
-        long sentBefore = sent;
-        sends = new Repeated(() -> sendIfDue(
-                recordsPerSecond == UNLIMITED
-                        ? System.nanoTime()
-                        : startNanos + (sent - sentBefore) * 1_000_000_000L / recordsPerSecond));
+        long sentBefore = sent.get();
+        sends = new Repeated(() -> sendIfDue(values, load.dueNanos(startNanos, sent.get() - sentBefore)));
     }
 
-    private void sendIfDue(long dueNanos) {
+    /** The records that are sent, and that the consumer has not read yet. */
+    public long unread() {
+        check();
+        return sent.get() - read.get();
+    }
+
+    private void sendIfDue(List<byte[]> values, long dueNanos) {
         long earlyNanos = dueNanos - System.nanoTime();
         if (earlyNanos > 0) {
             LockSupport.parkNanos(earlyNanos);
             return;
         }
-        byte[] value = VALUES.get(Math.floorMod(sent++, VALUES.size())).clone();
+        byte[] value = values.get(Math.floorMod(sent.getAndIncrement(), VALUES)).clone();
         ByteBuffer.wrap(value).putLong(dueNanos);
         var unused = producer.send(new ProducerRecord<>(TOPIC, value), (stored, error) -> {
             if (error == null) {
@@ -149,7 +178,7 @@ public final class OpenMessagingClients implements AutoCloseable {
         producer.flush();
         Await.until(PATIENCE, () -> sent + " records; the group has read " + read, () -> {
             check();
-            return read.get() == sent;
+            return read.get() == sent.get();
         });
     }
 
