@@ -36,8 +36,11 @@ import java.util.function.Predicate;
  * buffer to the socket, which costs less than the way through Netty's pool and queue.
  */
 final class ResponseWriter {
-    /** Record data of up to this size is copied, because that costs less than an additional system call. */
-    static final int COPIED_BYTES_MAX = 16 * 1024;
+    /**
+     * Record data of up to this size is copied. Sent from the file, it would split the response into three packets, and
+     * each of them would wake the reader.
+     */
+    static final int COPIED_BYTES_MAX = 64 * 1024;
 
     /** The time that a client has to read the last responses before the connection is closed. */
     private static final long LINGER_MS = 10_000;
