@@ -93,22 +93,51 @@ final class LinuxPageCache implements PageCache {
     }
 
     @Override
-    public void startWriteback(Path file, long from, long to) {
-        if (!volumes.isOnOverlay(file)) {
-            PageAdvice.startWriteback(file, from, to - from);
-            return;
-        }
-        // Mapped pages count as the process's memory, so only a chunk is mapped at a time.
-        for (long position = from; position < to; position += CHUNK_BYTES) {
-            PageAdvice.startWritebackOnOverlay(file, position, Math.min(CHUNK_BYTES, to - position));
-        }
+    public AdvisedFile advised(Path file) {
+        return new LinuxFile(file);
     }
 
-    @Override
-    public void wroteHistory(Path file, long from, long to) {
-        if (PageCache.completesChunk(from, to)) {
-            startWriteback(file, startOfChunk(from), startOfChunk(to));
-            readHistory(file, from, to);
+    private final class LinuxFile implements AdvisedFile {
+        private final Path file;
+        private final KeptDescriptor descriptor;
+
+        LinuxFile(Path file) {
+            this.file = file;
+            this.descriptor = new KeptDescriptor(file);
+        }
+
+        @Override
+        public void startWriteback(long from, long to) {
+            if (!volumes.isOnOverlay(file)) {
+                descriptor.use(open -> PageAdvice.startWriteback(open, from, to - from));
+                return;
+            }
+            // Mapped pages count as the process's memory, so only a chunk is mapped at a time.
+            for (long position = from; position < to; position += CHUNK_BYTES) {
+                PageAdvice.startWritebackOnOverlay(file, position, Math.min(CHUNK_BYTES, to - position));
+            }
+        }
+
+        @Override
+        public void wroteHistory(long from, long to) {
+            if (PageCache.completesChunk(from, to)) {
+                startWriteback(startOfChunk(from), startOfChunk(to));
+                readHistory(file, from, to);
+            }
+        }
+
+        /** Linux keeps a large page that reaches beyond the range. So each call covers the start of its chunk again. */
+        @Override
+        public void evict(long from, long to) {
+            long start = startOfChunk(from);
+            if (from < to && volumes.tellsAbout(file, to - 1)) {
+                descriptor.use(open -> PageAdvice.evict(open, start, to - start));
+            }
+        }
+
+        @Override
+        public void close() {
+            descriptor.close();
         }
     }
 

@@ -52,14 +52,44 @@ final class PageAdvice {
         }
     }
 
+    /** Opens a file anew, since Java does not tell a channel's descriptor. Negative if the file is gone by now. */
+    static int open(Path file) {
+        if (LINKED.isEmpty()) {
+            return -1;
+        }
+        PageAdvice linux = LINKED.get();
+        try (AutoCloseable arena = (AutoCloseable) linux.newArena.invoke(null)) {
+            return (int) linux.open.invoke(linux.newString.invoke(arena, file.toString()), O_RDONLY_CLOEXEC);
+        } catch (Throwable refused) {
+            LOG.debug("Could not open {} to advise the page cache", file, refused);
+            return -1;
+        }
+    }
+
+    static void close(int descriptor) {
+        try {
+            LINKED.orElseThrow().close.invoke(descriptor);
+        } catch (Throwable refused) {
+            LOG.debug("Could not close the descriptor {}", descriptor, refused);
+        }
+    }
+
     /** Evicts the clean pages of a range. Dirty ones stay. */
+    static void evict(int descriptor, long position, long bytes) {
+        call(LINKED.orElseThrow().fadvise, descriptor, position, bytes, POSIX_FADV_DONTNEED);
+    }
+
     static void evict(Path file, long position, long bytes) {
-        LINKED.ifPresent(linux -> linux.call(linux.fadvise, file, position, bytes, POSIX_FADV_DONTNEED));
+        int descriptor = open(file);
+        if (descriptor >= 0) {
+            evict(descriptor, position, bytes);
+            close(descriptor);
+        }
     }
 
     /** Waits only while the disk's queue is full. */
-    static void startWriteback(Path file, long position, long bytes) {
-        LINKED.ifPresent(linux -> linux.call(linux.syncRange, file, position, bytes, SYNC_FILE_RANGE_WRITE));
+    static void startWriteback(int descriptor, long position, long bytes) {
+        call(LINKED.orElseThrow().syncRange, descriptor, position, bytes, SYNC_FILE_RANGE_WRITE);
     }
 
     /**
@@ -79,19 +109,11 @@ final class PageAdvice {
         }));
     }
 
-    /** Opens the file anew, since Java does not tell a channel's descriptor. The file may be gone by now. */
-    private void call(MethodHandle function, Path file, long position, long bytes, int flag) {
-        try (AutoCloseable arena = (AutoCloseable) newArena.invoke(null)) {
-            int descriptor = (int) open.invoke(newString.invoke(arena, file.toString()), O_RDONLY_CLOEXEC);
-            if (descriptor >= 0) {
-                try {
-                    function.invoke(descriptor, position, bytes, flag);
-                } finally {
-                    close.invoke(descriptor);
-                }
-            }
+    private static void call(MethodHandle function, int descriptor, long position, long bytes, int flag) {
+        try {
+            function.invoke(descriptor, position, bytes, flag);
         } catch (Throwable refused) {
-            LOG.debug("Could not advise the page cache about {}", file, refused);
+            LOG.debug("Could not advise the page cache", refused);
         }
     }
 }

@@ -39,9 +39,15 @@ public interface PageCache {
     /** Notes pages that are evicted once history has more than its share of the memory. May wait for the disk. */
     default void readHistory(Path file, long from, long to) {}
 
-    /** Starts to write dirty pages back. That does not make them durable. May wait for the disk. */
-    default void startWriteback(Path file, long from, long to) {}
+    /** Starts the writeback of the chunks that a write has completed, and does {@link #readHistory} for them. */
+    default void wroteHistory(Path file, long from, long to) {
+        AdvisedFile once = advised(file);
+        once.wroteHistory(from, to);
+        once.close();
+    }
 
-    /** Does {@link #startWriteback} and {@link #readHistory} for the chunks that a write has completed. */
-    default void wroteHistory(Path file, long from, long to) {}
+    /** Prepares repeated advice about a file, without touching the disk. The caller closes the result. */
+    default AdvisedFile advised(Path file) {
+        return AdvisedFile.NONE;
+    }
 }

@@ -166,13 +166,8 @@ public final class WatchedDisk implements Disk {
         }
 
         @Override
-        public void startWriteback(Path file, long from, long to) {
-            disk.pages().startWriteback(file, from, to);
-        }
-
-        @Override
-        public void wroteHistory(Path file, long from, long to) {
-            disk.pages().wroteHistory(file, from, to);
+        public AdvisedFile advised(Path file) {
+            return disk.pages().advised(file);
         }
     }
 

@@ -1,14 +1,12 @@
 package io.ottla.storage.disk;
 
-import java.nio.file.Path;
-
 /**
  * The whole steps of {@link #STEP_BYTES} that appends have filled in a file. Their pages are dirty, and no later append
  * changes them.
  *
  * @param to excluded
  */
-public record WrittenRange(PageCache pages, Path file, long from, long to) {
+public record WrittenRange(AdvisedFile file, long from, long to) {
     /** A disk writes a smaller piece in about the same time. */
     public static final int STEP_BYTES = 128 << 10;
 
@@ -17,8 +15,8 @@ public record WrittenRange(PageCache pages, Path file, long from, long to) {
     }
 
     /** The steps that an append has completed. */
-    public static WrittenRange of(PageCache pages, Path file, long sizeBefore, long sizeAfter) {
-        return new WrittenRange(pages, file, sizeBefore - sizeBefore % STEP_BYTES, sizeAfter - sizeAfter % STEP_BYTES);
+    public static WrittenRange of(AdvisedFile file, long sizeBefore, long sizeAfter) {
+        return new WrittenRange(file, sizeBefore - sizeBefore % STEP_BYTES, sizeAfter - sizeAfter % STEP_BYTES);
     }
 
     public long bytes() {
@@ -27,16 +25,21 @@ public record WrittenRange(PageCache pages, Path file, long from, long to) {
 
     /** The range that covers both. After a truncation, the later range may begin before this one. */
     public WrittenRange with(WrittenRange later) {
-        return new WrittenRange(pages, file, Math.min(from, later.from), later.to);
+        return new WrittenRange(file, Math.min(from, later.from), later.to);
     }
 
-    /** See {@link PageCache#startWriteback}. */
+    /** See {@link AdvisedFile#startWriteback}. */
     public void startWriteback() {
-        pages.startWriteback(file, from, to);
+        file.startWriteback(from, to);
     }
 
     /** See {@link PageCache#wroteHistory}. */
     public void wroteHistory() {
-        pages.wroteHistory(file, from, to);
+        file.wroteHistory(from, to);
+    }
+
+    /** See {@link AdvisedFile#evict}. */
+    public void evict() {
+        file.evict(from, to);
     }
 }

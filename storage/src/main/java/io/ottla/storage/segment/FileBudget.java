@@ -63,6 +63,11 @@ public final class FileBudget {
         return (long) read.get() * EIGHTHS < (long) filesMax * eighths;
     }
 
+    /** True while so few files are open that a file may take a second descriptor. */
+    boolean hasSpareFiles() {
+        return open.get() < filesMax / 2;
+    }
+
     boolean isSpent() {
         return open.get() >= filesMax;
     }

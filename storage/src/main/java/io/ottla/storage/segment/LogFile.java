@@ -1,5 +1,7 @@
 package io.ottla.storage.segment;
 
+import java.util.function.Supplier;
+import io.ottla.storage.disk.AdvisedFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.Fsync;
@@ -104,6 +106,17 @@ final class LogFile {
             pool.used(this);
         }
         return open;
+    }
+
+    /** See {@link PinnedFile#advised}. If the pool has closed the file, the result keeps no descriptor either. */
+    AdvisedFile advised() {
+        Supplier<AdvisedFile> first = () -> pool.disk().pages().advised(path());
+        if (open != null) {
+            return open.advised(first);
+        }
+        AdvisedFile withoutDescriptor = first.get();
+        withoutDescriptor.close();
+        return withoutDescriptor;
     }
 
     /** Like {@link #opened}, before a write at this position. */

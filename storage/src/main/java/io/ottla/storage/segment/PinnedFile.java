@@ -1,5 +1,7 @@
 package io.ottla.storage.segment;
 
+import java.util.function.Supplier;
+import io.ottla.storage.disk.AdvisedFile;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.FailedSyncException;
 import io.ottla.storage.disk.Fsync;
@@ -31,6 +33,12 @@ public final class PinnedFile {
     private volatile FailedSyncException failure;
     private volatile boolean hasFailedRead;
 
+    /** Null until the owner asks for it. */
+    private volatile AdvisedFile advised;
+
+    /** True if {@link #advised} may keep a descriptor, which counts in the budget. */
+    private volatile boolean keepsAdvised;
+
     /** The caller is the owner. */
     public PinnedFile(DiskFile file, String name, FileBudget budget) {
         this.file = file;
@@ -45,6 +53,20 @@ public final class PinnedFile {
 
     public FileBudget budget() {
         return budget;
+    }
+
+    /** The same file, for advice to the page cache. It closes with this one. Only the owner calls it. */
+    AdvisedFile advised(Supplier<AdvisedFile> first) {
+        if (advised == null) {
+            advised = first.get();
+            keepsAdvised = budget.hasSpareFiles();
+            if (keepsAdvised) {
+                budget.countOpen(1);
+            } else {
+                advised.close();
+            }
+        }
+        return advised;
     }
 
     /** Adds a pin. To be called only while the owner or another pin keeps the file open. */
@@ -133,7 +155,10 @@ public final class PinnedFile {
 
     private void closeIfUnused(int holdersLeft) {
         if (holdersLeft == 0) {
-            budget.countOpen(-1);
+            budget.countOpen(keepsAdvised ? -2 : -1);
+            if (keepsAdvised) {
+                advised.close();
+            }
             try {
                 file.close();
             } catch (IOException failure) {

@@ -62,7 +62,7 @@ public record SegmentPages(LogSegment segment) {
 
     /** The steps of the log file that were completed since it had this size. */
     public WrittenRange writtenSince(int sizeBefore) {
-        return WrittenRange.of(pages(), segment.file().path(), sizeBefore, segment.sizeBytes());
+        return WrittenRange.of(segment.file().advised(), sizeBefore, segment.sizeBytes());
     }
 
     /** The pages that {@link LogSegment#finish} writes to. */

@@ -1,5 +1,6 @@
 package io.ottla.storage.disk;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -83,7 +84,9 @@ class LinuxPageCacheTest {
             open.write(2 * CHUNK, ByteBuffer.allocate(2 * PageCache.CHUNK_BYTES));
         }
 
-        advised.startWriteback(file, 0, 4 * CHUNK);
+        AdvisedFile segment = advised.advised(file);
+        segment.startWriteback(0, 4 * CHUNK);
+        segment.close();
 
         assertThat(pages.lacks(file, 0, 4 * CHUNK)).isFalse();
         assumeTrue(!isTakenForOverlay || canPopulateMappings());
@@ -109,6 +112,64 @@ class LinuxPageCacheTest {
             } finally {
                 Reference.reachabilityFence(mapping);
             }
+        }
+    }
+
+    @Test
+    void anEvictionLeavesTheLaterPages() {
+        AdvisedFile segment = pages.advised(file);
+
+        segment.evict(CHUNK + CHUNK / 2, 2 * CHUNK);
+        segment.close();
+
+        assertThat(pages.lacks(file, 2 * CHUNK - 1, 2 * CHUNK)).isTrue();
+        assertThat(pages.lacks(file, 2 * CHUNK, 4 * CHUNK)).isFalse();
+    }
+
+    @Test
+    void nothingIsEvictedFromAVolumeWhoseReadersWouldNotNotice() {
+        PageCache ofNfs = new LinuxPageCache(() -> CHUNK, () -> nowMs, new LinuxPageCache.ThisKernel() {
+            @Override
+            public String typeOf(Path folder) {
+                return "nfs4";
+            }
+        });
+        AdvisedFile segment = ofNfs.advised(file);
+
+        segment.evict(0, 4 * CHUNK);
+        segment.close();
+
+        assertThat(pages.lacks(file, 0, 4 * CHUNK)).isFalse();
+    }
+
+    @Test
+    void repeatedAdviceSharesOneDescriptorUntilTheFileIsClosed() throws IOException {
+        assumeTrue(!Files.getFileStore(file).type().equals(Volumes.OVERLAY));
+        AdvisedFile segment = pages.advised(file);
+
+        segment.startWriteback(0, CHUNK);
+        segment.startWriteback(CHUNK, 2 * CHUNK);
+        segment.evict(0, CHUNK);
+        assertThat(descriptors()).isEqualTo(1);
+
+        segment.close();
+        assertThat(descriptors()).isZero();
+        segment.evict(CHUNK, 2 * CHUNK);
+        assertThat(descriptors()).isZero();
+        assertThat(pages.lacks(file, CHUNK, 2 * CHUNK)).isTrue();
+    }
+
+    private long descriptors() throws IOException {
+        try (Stream<Path> open = Files.list(Path.of("/proc/self/fd"))) {
+            return open.filter(this::isTheFile).count();
+        }
+    }
+
+    private boolean isTheFile(Path descriptor) {
+        try {
+            return Files.isSameFile(descriptor, file);
+        } catch (IOException closedMeanwhile) {
+            return false;
         }
     }
 

@@ -38,6 +38,7 @@ public final class LogEnvironment {
     private Function<Path, Optional<Journal>> journals = logDir -> Optional.empty();
     private DiskJobs jobs;
     private Writebacks writebacks = (partition, range) -> {};
+    private long dirtyBytesMax;
     private Consumer<Preload> preloads = preload -> {};
     private LongSupplier latestExpiryMs = () -> Long.MAX_VALUE;
     private final LastWrites lastWrites = new LastWrites(() -> latestExpiryMs.getAsLong());
@@ -150,6 +151,15 @@ public final class LogEnvironment {
 
     public void useWritebacks(Writebacks given) {
         writebacks = given;
+    }
+
+    public void limitDirtyBytes(long bytesMax) {
+        dirtyBytesMax = bytesMax;
+    }
+
+    /** How many bytes of fresh records may wait for their writeback in each log directory. */
+    public long dirtyBytesMax() {
+        return dirtyBytesMax;
     }
 
     public Writebacks writebacks() {

@@ -212,6 +212,11 @@ public final class PartitionLog {
         return coldReads;
     }
 
+    /** See {@link LogState#hasReaders}. */
+    public boolean hasReaders() {
+        return log.hasReaders();
+    }
+
     // Offsets.
 
     /** The first offset that may be read. */

@@ -1,5 +1,8 @@
 package io.ottla.storage.disk.sim;
 
+import java.util.HashMap;
+import java.util.Map;
+import io.ottla.storage.disk.AdvisedFile;
 import io.ottla.storage.disk.PageCache;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +14,7 @@ import java.util.Set;
 public final class SimulatedPages implements PageCache {
     private final Set<Path> evicted = new HashSet<>();
     private final Set<Path> loaded = new HashSet<>();
+    private final Map<Path, Long> evictedUpTo = new HashMap<>();
     private int questions;
     private long readHistoryBytes;
     private long writtenHistoryBytes;
@@ -42,8 +46,29 @@ public final class SimulatedPages implements PageCache {
     }
 
     @Override
-    public void startWriteback(Path file, long from, long to) {
-        writebacks.add(to - from);
+    public AdvisedFile advised(Path file) {
+        return new AdvisedFile() {
+            @Override
+            public void startWriteback(long from, long to) {
+                writebacks.add(to - from);
+            }
+
+            @Override
+            public void wroteHistory(long from, long to) {
+                writtenHistoryBytes += (to / CHUNK_BYTES - from / CHUNK_BYTES) * CHUNK_BYTES;
+            }
+
+            @Override
+            public void evict(long from, long to) {
+                evictedUpTo.merge(file, to, Math::max);
+                SimulatedPages.this.evict(file);
+            }
+        };
+    }
+
+    /** The end of the last range of each file that the broker has evicted itself. */
+    public Map<Path, Long> evictedUpTo() {
+        return Map.copyOf(evictedUpTo);
     }
 
     @Override
@@ -77,10 +102,5 @@ public final class SimulatedPages implements PageCache {
     @Override
     public void readHistory(Path file, long from, long to) {
         readHistoryBytes += to - from;
-    }
-
-    @Override
-    public void wroteHistory(Path file, long from, long to) {
-        writtenHistoryBytes += (to / CHUNK_BYTES - from / CHUNK_BYTES) * CHUNK_BYTES;
     }
 }

@@ -15,12 +15,21 @@ import java.util.random.RandomGenerator;
 public final class LogEnvironments {
     private static final int OPEN_FILES_OF_A_COPY = 4;
 
+    /**
+     * So much of a broker's fresh records may wait for their writeback in a log directory. A hundred busy logs are then
+     * written in pieces of 1 MiB, which a cloud's hard disk counts as one request.
+     */
+    private static final long DIRTY_BYTES_MAX = 64 << 20;
+
+    private static final int CACHE_PER_DIRTY = 32;
+
     private final LogDirs dirs;
     private final RandomGenerator random;
     private final StateBudget budget;
     private final DiskJobs jobs;
     private final int openFilesOfShard;
     private final long pageCacheOfShard;
+    private final long dirtyBytesOfShard;
 
     /**
      * @param random the source of random numbers for logs, safe for many threads
@@ -40,6 +49,7 @@ public final class LogEnvironments {
         this.random = random;
         this.openFilesOfShard = Math.max(1, openFilesMax / shards);
         this.pageCacheOfShard = pageCacheBytes / shards;
+        this.dirtyBytesOfShard = Math.min(DIRTY_BYTES_MAX, pageCacheBytes / CACHE_PER_DIRTY) / shards;
     }
 
     /** An environment for all logs of a shard. */
@@ -47,6 +57,7 @@ public final class LogEnvironments {
         LogEnvironment environment = create(openFilesOfShard);
         environment.useJournals(dirs.journals()::of);
         environment.useJobs(jobs);
+        environment.limitDirtyBytes(dirtyBytesOfShard);
         return environment;
     }
 

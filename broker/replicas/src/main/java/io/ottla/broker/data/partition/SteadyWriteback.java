@@ -1,9 +1,9 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.storage.disk.AdvisedFile;
 import io.ottla.broker.shard.Shard;
 import io.ottla.storage.disk.PageCache;
 import io.ottla.storage.disk.WrittenRange;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -24,7 +24,7 @@ final class SteadyWriteback {
     private final DiskWork threads;
 
     /** The oldest comes first. */
-    private final Map<Path, WrittenRange> dirty = new LinkedHashMap<>();
+    private final Map<AdvisedFile, WrittenRange> dirty = new LinkedHashMap<>();
 
     private long dirtyBytes;
     private boolean isRunning;

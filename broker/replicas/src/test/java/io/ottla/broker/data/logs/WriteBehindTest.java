@@ -51,7 +51,7 @@ class WriteBehindTest {
         assertThat(broker.disk.pages().writebacks()).isEmpty();
         assertThat(partition.log().share().spend(MIB)).isZero();
         broker.settle();
-        assertThat(broker.disk.pages().writebacks()).containsExactly(1L * MIB, 11L * MIB);
+        assertThat(broker.disk.pages().writebacks()).containsExactly(2L * MIB, 10L * MIB);
         assertThat(broker.disk.pages().writtenHistoryBytes()).isZero();
     }
 

@@ -1,5 +1,8 @@
 package io.ottla.broker.data.partition;
 
+import java.util.stream.IntStream;
+import java.util.List;
+import io.ottla.storage.disk.AdvisedFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.logs.SimulatedBroker;
@@ -19,11 +22,12 @@ class SteadyWritebackTest {
         SteadyWriteback writeback =
                 new SteadyWriteback(8 * MIB, broker.shards.all().getFirst(), DiskWork::run);
         SimulatedPages pages = broker.disk.pages();
+        List<AdvisedFile> logs = IntStream.range(0, 50).mapToObj(log -> pages.advised(Path.of("log-" + log))).toList();
 
         for (long round = 0; round < 5; round++) {
             for (int log = 0; log < 50; log++) {
                 int before = pages.writebacks().size();
-                writeback.add(WrittenRange.of(pages, Path.of("log-" + log), round * STEP, (round + 1) * STEP));
+                writeback.add(WrittenRange.of(logs.get(log), round * STEP, (round + 1) * STEP));
                 broker.settle();
                 assertThat(pages.writebacks()).hasSizeBetween(before, round == 0 ? 0 : before + 1);
             }
