@@ -74,7 +74,8 @@ final class OpenMessagingCases {
             "Three nodes with 2 GB each, and the same clients",
             unlimited("OpenMessaging, unlimited in 2 GB", IN_2_GB, LARGE, 1.7, 0.4));
 
-    static final Family CLOUD_DISKS = family("Three nodes whose disks write 125 MB/s, and the same clients", SLOW_DISKS);
+    static final Family CLOUD_DISKS =
+            family("Three nodes whose disks write 125 MB/s, and the same clients", SLOW_DISKS);
     static final Family FAILOVERS = family("Three nodes of which one is killed, and the same clients", FAILOVER);
 
     private OpenMessagingCases() {}

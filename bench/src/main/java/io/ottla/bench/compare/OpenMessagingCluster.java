@@ -1,16 +1,14 @@
 package io.ottla.bench.compare;
 
-import io.ottla.bench.proc.ProcessUsage;
-import io.ottla.compat.accidents.Patience;
-import org.apache.kafka.clients.admin.Admin;
-import java.util.OptionalLong;
-import io.ottla.compat.process.Target;
-import io.ottla.compat.process.ProcessCluster;
 import io.ottla.bench.history.ThreeNodes;
-import io.ottla.bench.stock.OpenMessagingClients.Load;
 import io.ottla.bench.proc.CompilerUsage;
 import io.ottla.bench.proc.CpuTime;
+import io.ottla.bench.proc.ProcessUsage;
 import io.ottla.bench.stock.OpenMessagingClients;
+import io.ottla.bench.stock.OpenMessagingClients.Load;
+import io.ottla.compat.accidents.Patience;
+import io.ottla.compat.process.ProcessCluster;
+import io.ottla.compat.process.Target;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,13 +17,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.HdrHistogram.Histogram;
+import org.apache.kafka.clients.admin.Admin;
 
 /** Three nodes without TLS under the load of {@link OpenMessagingClients}. For use by one thread. */
 final class OpenMessagingCluster implements Closeable {
     /** The limit of bytes keeps the unlimited load within 40 GB. */
-    private static final Map<String, String> TOPIC =
-            Map.of("segment.bytes", Integer.toString(16 << 20), "retention.ms", "60000", "retention.bytes", Integer.toString(96 << 20));
+    private static final Map<String, String> TOPIC = Map.of(
+            "segment.bytes",
+            Integer.toString(16 << 20),
+            "retention.ms",
+            "60000",
+            "retention.bytes",
+            Integer.toString(96 << 20));
 
     private static final Map<String, String> NODE =
             Map.of("offsets.topic.replication.factor", "3", "log.retention.check.interval.ms", "10000");
@@ -59,8 +64,7 @@ final class OpenMessagingCluster implements Closeable {
         hardware = new Hardware(setup.hardware());
         period = turn.scale().of(PERIOD);
         cluster = Cluster.unformatted(turn.contestant(), parent, NODE);
-        clients = new OpenMessagingClients(
-                cluster.processes().connection());
+        clients = new OpenMessagingClients(cluster.processes().connection());
     }
 
     /** The cluster that the cases of the turn's family share. */
@@ -112,13 +116,13 @@ final class OpenMessagingCluster implements Closeable {
         return 100 * compilers / (compilers + usage.get(Measure.CPU_CORES));
     }
 
-    private Map<Measure, Double> measure(Load load, Duration measured)
-            throws IOException, InterruptedException {
+    private Map<Measure, Double> measure(Load load, Duration measured) throws IOException, InterruptedException {
         clients.send(load);
         try {
             Thread.sleep(period);
             Map<Measure, Double> values = watch(load, Math.ceilDiv(measured.toMillis(), period.toMillis()));
-            String name = "OpenMessaging " + setup.hardware() + " " + load.recordsPerSecond() + " " + load.recordBytes();
+            String name =
+                    "OpenMessaging " + setup.hardware() + " " + load.recordsPerSecond() + " " + load.recordBytes();
             Profile.take(turn, name, cluster.pids(), period, Thread::sleep);
             return values;
         } finally {
@@ -195,7 +199,10 @@ final class OpenMessagingCluster implements Closeable {
     /** The consumer has caught up when it lacks less than the records of a tenth of a second. */
     private Map<Measure, Double> catchUp(Load load) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
-        List<Long> survivors = cluster.nodes().stream().filter(Target::isRunning).map(Target::pid).toList();
+        List<Long> survivors = cluster.nodes().stream()
+                .filter(Target::isRunning)
+                .map(Target::pid)
+                .toList();
         long readBefore = ProcessUsage.diskReadBytes(survivors);
         clients.pauseConsumer(false);
         new Patience(FAILOVER_MAX).await("the consumer to catch up", () -> {

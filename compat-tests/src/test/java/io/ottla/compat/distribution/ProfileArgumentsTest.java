@@ -1,10 +1,10 @@
 package io.ottla.compat.distribution;
 
-import java.nio.charset.Charset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.tool.ToolResult;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -171,7 +171,8 @@ class ProfileArgumentsTest {
 
         assertThat(arguments("topics --list --command-config " + own)).startsWith("@x:1,y:2 --list");
         assertThat(arguments("consume --consumer.config=" + own)).startsWith("@x:1,y:2 ");
-        assertThat(arguments("configs --command-config " + home.resolve("login"))).startsWith("@localhost:9092 ");
+        assertThat(arguments("configs --command-config " + home.resolve("login")))
+                .startsWith("@localhost:9092 ");
         // Ottla's own commands read the file themselves.
         assertThat(arguments("topics list --command-config " + own)).isEqualTo("topics list --command-config " + own);
         assertThat(arguments("groups --list --json --command-config " + own)).doesNotContain("@");

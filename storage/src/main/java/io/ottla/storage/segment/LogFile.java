@@ -1,6 +1,5 @@
 package io.ottla.storage.segment;
 
-import java.util.function.Supplier;
 import io.ottla.storage.disk.AdvisedFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
@@ -13,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * One file of a segment, open or not. It is opened when it is used, and its {@link FilePool} closes it when too many

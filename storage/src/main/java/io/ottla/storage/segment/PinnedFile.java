@@ -1,12 +1,12 @@
 package io.ottla.storage.segment;
 
-import java.util.function.Supplier;
 import io.ottla.storage.disk.AdvisedFile;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.FailedSyncException;
 import io.ottla.storage.disk.Fsync;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -379,7 +379,8 @@ public final class LogState {
 
     /** True if a reader has got records lately, or the cleaner will read them. */
     public boolean hasReaders() {
-        return readMoment >= environment.moment() - READER_MOMENTS || config.cleanup().compacts();
+        return readMoment >= environment.moment() - READER_MOMENTS
+                || config.cleanup().compacts();
     }
 
     public void keepLastWrite(LogSegment segment, LastWrites.Copy copy) {

@@ -1,13 +1,13 @@
 package io.ottla.storage.disk.sim;
 
-import java.util.HashMap;
-import java.util.Map;
 import io.ottla.storage.disk.AdvisedFile;
 import io.ottla.storage.disk.PageCache;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** A page cache that holds everything but the files that a test has evicted. Any read brings a whole file back. */

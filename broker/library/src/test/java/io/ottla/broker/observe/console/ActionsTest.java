@@ -114,7 +114,10 @@ class ActionsTest {
     @Test
     void timesAndSizesMayHaveUnits() throws Exception {
         assertAnswer(user.preview("topics/t/settings", "{'name':'segment.ms','value':'2h'}"), 200, "'value':'7200000'");
-        assertAnswer(user.preview("topics", "{'name':'u','settings':{'retention.bytes':'10GB'}}"), 200, "'retention.bytes':'10000000000'");
+        assertAnswer(
+                user.preview("topics", "{'name':'u','settings':{'retention.bytes':'10GB'}}"),
+                200,
+                "'retention.bytes':'10000000000'");
     }
 
     @ParameterizedTest

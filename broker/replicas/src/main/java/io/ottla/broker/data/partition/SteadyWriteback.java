@@ -1,7 +1,7 @@
 package io.ottla.broker.data.partition;
 
-import io.ottla.storage.disk.AdvisedFile;
 import io.ottla.broker.shard.Shard;
+import io.ottla.storage.disk.AdvisedFile;
 import io.ottla.storage.disk.PageCache;
 import io.ottla.storage.disk.WrittenRange;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.ottla.broker.data.partition;
 
 import io.ottla.broker.shard.Shard;
+import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.AdvisedFile;
 import io.ottla.storage.disk.WrittenRange;
 import io.ottla.storage.log.environment.CacheClock;
-import io.ottla.storage.TopicPartition;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -67,7 +67,10 @@ final class WriteBehind implements LogEnvironment.Writebacks {
 
     private UnreadPages newUnreadPages(Path dir) {
         return new UnreadPages(
-                table.environment().cacheClock(), this::isUnread, table.shard(), table.disk().forHistory(dir));
+                table.environment().cacheClock(),
+                this::isUnread,
+                table.shard(),
+                table.disk().forHistory(dir));
     }
 
     /** True for a follower without readers. False without a leader, since this broker may be the next one. */

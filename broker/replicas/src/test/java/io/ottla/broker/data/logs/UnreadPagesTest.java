@@ -1,9 +1,9 @@
 package io.ottla.broker.data.logs;
 
-import io.ottla.broker.data.partition.PartitionTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.storage.log.read.AtLeast;
 import io.ottla.storage.log.read.ColdRead;
 import io.ottla.storage.producer.AppendOrigin;

@@ -1,14 +1,14 @@
 package io.ottla.broker.data.partition;
 
-import java.util.stream.IntStream;
-import java.util.List;
-import io.ottla.storage.disk.AdvisedFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.storage.disk.AdvisedFile;
 import io.ottla.storage.disk.WrittenRange;
 import io.ottla.storage.disk.sim.SimulatedPages;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SteadyWritebackTest {
@@ -22,7 +22,9 @@ class SteadyWritebackTest {
         SteadyWriteback writeback =
                 new SteadyWriteback(8 * MIB, broker.shards.all().getFirst(), DiskWork::run);
         SimulatedPages pages = broker.disk.pages();
-        List<AdvisedFile> logs = IntStream.range(0, 50).mapToObj(log -> pages.advised(Path.of("log-" + log))).toList();
+        List<AdvisedFile> logs = IntStream.range(0, 50)
+                .mapToObj(log -> pages.advised(Path.of("log-" + log)))
+                .toList();
 
         for (long round = 0; round < 5; round++) {
             for (int log = 0; log < 50; log++) {
