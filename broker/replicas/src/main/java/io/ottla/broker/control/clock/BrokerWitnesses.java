@@ -49,16 +49,25 @@ public record BrokerWitnesses(
             ANSWER_MAX_MS);
 
     @Override
+    public boolean areKnown() {
+        return hasThisStart(views.get());
+    }
+
+    /** Metadata from before this start may lack brokers. */
+    private static boolean hasThisStart(ClusterView view) {
+        BrokerRegistration own = view.image().nodes().broker(view.nodeId());
+        return own != null && own.incarnationId().equals(view.incarnationId());
+    }
+
+    @Override
     public void ask(Consumer<Testimony> then) {
         ClusterView view = views.get();
-        BrokerRegistration own = view.image().nodes().broker(view.nodeId());
-        if (own == null || !own.incarnationId().equals(view.incarnationId())) {
-            // Metadata from before this start may lack brokers.
+        if (!hasThisStart(view)) {
             then.accept(new Testimony(List.of(), 1, 0));
             return;
         }
         List<BrokerRegistration> others = view.image().nodes().allBrokers().stream()
-                .filter(broker -> broker.id() != own.id())
+                .filter(broker -> broker.id() != view.nodeId())
                 .toList();
         List<BrokerRegistration> running =
                 others.stream().filter(broker -> !broker.fenced()).toList();

@@ -27,7 +27,7 @@ public final class ClockWatch implements ShardClock {
     /** The time between comparisons while the clock shows the time of a majority. */
     private static final long CALM_MS = 10_000;
 
-    /** The brokers of a cluster do not start at the same moment. */
+    /** The brokers of a cluster do not start at the same moment. Counts from this broker's registration. */
     private static final long START_PATIENCE_MS = 60_000;
 
     private static final long HOURS_FROM_MS = Duration.ofHours(2).toMillis();
@@ -75,6 +75,9 @@ public final class ClockWatch implements ShardClock {
 
     private void check(ShardTurn turn) {
         long nowSteadyMs = steadyMs.getAsLong();
+        if (!witnesses.areKnown()) {
+            begunMs = nowSteadyMs;
+        }
         boolean isCalm = trusted.basis() == Basis.MAJORITY
                 && trusted.isShownBy(ownMs.getAsLong() - nowSteadyMs)
                 && doubt.isEmpty();

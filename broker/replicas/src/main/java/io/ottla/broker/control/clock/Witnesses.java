@@ -10,4 +10,9 @@ public interface Witnesses {
 
     /** Asks them. Any thread may call {@code then}, once, and even before this method returns. */
     void ask(Consumer<Testimony> then);
+
+    /** False while this broker does not know whom to ask, as during the recovery of its logs. */
+    default boolean areKnown() {
+        return true;
+    }
 }
