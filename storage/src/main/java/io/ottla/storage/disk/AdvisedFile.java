@@ -20,8 +20,12 @@ public interface AdvisedFile {
     /**
      * Evicts the clean pages of a range. Does nothing where {@link PageCache#lacks} could not tell afterwards, since a
      * reader would then wait for the disk unawares. May wait for the disk.
+     *
+     * @return false if the kernel got no advice
      */
-    default void evict(long from, long to) {}
+    default boolean evict(long from, long to) {
+        return false;
+    }
 
     /** Gives up the descriptor, and never waits for a running call. Each later call opens the file for itself. */
     default void close() {}

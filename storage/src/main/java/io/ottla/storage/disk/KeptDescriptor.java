@@ -21,15 +21,16 @@ final class KeptDescriptor {
         this.file = file;
     }
 
-    /** Does nothing if the file cannot be opened. */
-    void use(IntConsumer call) {
+    /** Returns false if the file cannot be opened. */
+    boolean use(IntConsumer call) {
         int kept = idle.getAndUpdate(state -> Math.min(state, ABSENT));
         int descriptor = kept >= 0 ? kept : PageAdvice.open(file);
         if (descriptor < 0) {
-            return;
+            return false;
         }
         try {
             call.accept(descriptor);
+            return true;
         } finally {
             if (!idle.compareAndSet(ABSENT, descriptor)) {
                 PageAdvice.close(descriptor);

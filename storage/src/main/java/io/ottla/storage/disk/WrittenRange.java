@@ -39,7 +39,7 @@ public record WrittenRange(AdvisedFile file, long from, long to) {
     }
 
     /** See {@link AdvisedFile#evict}. */
-    public void evict() {
-        file.evict(from, to);
+    public boolean evict() {
+        return file.evict(from, to);
     }
 }

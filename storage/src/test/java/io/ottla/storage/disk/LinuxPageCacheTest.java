@@ -119,7 +119,7 @@ class LinuxPageCacheTest {
     void anEvictionLeavesTheLaterPages() {
         AdvisedFile segment = pages.advised(file);
 
-        segment.evict(CHUNK + CHUNK / 2, 2 * CHUNK);
+        assertThat(segment.evict(CHUNK + CHUNK / 2, 2 * CHUNK)).isTrue();
         segment.close();
 
         assertThat(pages.lacks(file, 2 * CHUNK - 1, 2 * CHUNK)).isTrue();
@@ -136,7 +136,7 @@ class LinuxPageCacheTest {
         });
         AdvisedFile segment = ofNfs.advised(file);
 
-        segment.evict(0, 4 * CHUNK);
+        assertThat(segment.evict(0, 4 * CHUNK)).isFalse();
         segment.close();
 
         assertThat(pages.lacks(file, 0, 4 * CHUNK)).isFalse();

@@ -15,6 +15,7 @@ public final class SimulatedPages implements PageCache {
     private final Set<Path> evicted = new HashSet<>();
     private final Set<Path> loaded = new HashSet<>();
     private final Map<Path, Long> evictedUpTo = new HashMap<>();
+    private boolean isOpaque;
     private int questions;
     private long readHistoryBytes;
     private long writtenHistoryBytes;
@@ -22,6 +23,11 @@ public final class SimulatedPages implements PageCache {
 
     public void evict(Path file) {
         evicted.add(file);
+    }
+
+    /** Imitates a file system such as NFS, where the broker neither asks about pages nor evicts any. */
+    public void becomeOpaque() {
+        isOpaque = true;
     }
 
     void noteRead(Path file) {
@@ -59,9 +65,12 @@ public final class SimulatedPages implements PageCache {
             }
 
             @Override
-            public void evict(long from, long to) {
-                evictedUpTo.merge(file, to, Math::max);
-                SimulatedPages.this.evict(file);
+            public boolean evict(long from, long to) {
+                if (!isOpaque) {
+                    evictedUpTo.merge(file, to, Math::max);
+                    SimulatedPages.this.evict(file);
+                }
+                return !isOpaque;
             }
         };
     }
@@ -73,7 +82,7 @@ public final class SimulatedPages implements PageCache {
 
     @Override
     public boolean canTell() {
-        return true;
+        return !isOpaque;
     }
 
     @Override

@@ -6,9 +6,11 @@ import io.ottla.storage.disk.AdvisedFile;
 import io.ottla.storage.disk.WrittenRange;
 import io.ottla.storage.log.environment.CacheClock;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
@@ -66,14 +68,22 @@ final class UnreadPages {
             keptBytes -= oldest.range().bytes();
             if (isUnread.test(oldest.partition())) {
                 due.merge(oldest.range().file(), oldest.range(), WrittenRange::with);
-                cache.evicted(oldest.range().bytes());
             }
         }
         isRunning = !due.isEmpty();
         if (isRunning) {
-            threads.submit(
-                    () -> due.values().forEach(WrittenRange::evict),
-                    outcome -> shard.sendEvenIfFull(turn -> isRunning = false));
+            evict(due.values());
         }
+    }
+
+    /** Only real evictions make room. On NFS or macOS, for example, the records stay and displace older ones. */
+    private void evict(Collection<WrittenRange> ranges) {
+        AtomicLong evictedBytes = new AtomicLong();
+        threads.submit(
+                () -> ranges.forEach(range -> evictedBytes.addAndGet(range.evict() ? range.bytes() : 0)),
+                outcome -> shard.sendEvenIfFull(turn -> {
+                    cache.evicted(evictedBytes.get());
+                    isRunning = false;
+                }));
     }
 }

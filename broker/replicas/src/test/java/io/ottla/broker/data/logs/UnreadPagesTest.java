@@ -110,6 +110,26 @@ class UnreadPagesTest {
                 .isPresent();
     }
 
+    @Test
+    void evictedRecordsDoNotAgeTheCache() {
+        createTopicLedBy(OTHER_BROKER);
+
+        appendAMibEachSecond(70);
+
+        assertThat(tableOf(partition()).environment().cacheClock().age()).isZero();
+    }
+
+    @Test
+    void oldRecordsCountAsColdOnAFileSystemWithoutEvictions() {
+        broker.disk.pages().becomeOpaque();
+        createTopicLedBy(OTHER_BROKER);
+
+        appendAMibEachSecond(70);
+
+        assertThat(partition().log().coldReads().before(0, MIB, ColdRead.Check.RECORDS))
+                .isPresent();
+    }
+
     private void createTopicLedBy(int leader, String... configs) {
         topicId = broker.createTopic("topic", 1, configs);
         lead(topicId, 0, leader);
