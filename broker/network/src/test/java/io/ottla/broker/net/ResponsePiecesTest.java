@@ -182,7 +182,7 @@ class ResponsePiecesTest {
     @Test
     void aFailedReadWithoutEncryptionIsThrown() throws IOException {
         withoutEncryption();
-        ResponseBody body = response(2);
+        ResponseBody body = response(8);
         breakDisk();
 
         assertThatThrownBy(() -> send(body)).isInstanceOf(IOException.class);
