@@ -20,6 +20,10 @@ record TopicWords(List<String> names, Map<String, String> settings) {
     private static final Pattern VALUE =
             Pattern.compile("(?i)compact|\\d+(\\.\\d+)?(ms|[smhdw]|days?|hours?|[kmgt]i?b)");
 
+    /** Also has the units that no setting takes, since the number before a unit would be stored without the unit. */
+    private static final String UNIT = "(ms|millis|(milli)?sec(ond)?s?|min(ute)?s?|h(ou)?rs?|days?|w(ee)?ks?|mo(nth)?s?"
+            + "|y(ea)?rs?|[smhdwyb]|[kmgtp]i?b?|(kilo|mega|giga|tera)?bytes?|gigs?)";
+
     static TopicWords of(Arguments parsed) {
         List<String> names = new ArrayList<>();
         Map<String, String> settings = new TreeMap<>();
@@ -51,8 +55,8 @@ record TopicWords(List<String> names, Map<String, String> settings) {
         parsed.require(!isKey(name), name + " looks like a setting, so write KEY=VALUE, without blanks" + otherwise);
         boolean continuesValue = before.endsWith("=")
                 || before.endsWith(",")
-                || (before.matches(".*=[\\d.]+")
-                        && name.matches("(?i)days?|hours?|minutes?|weeks?|ms|[smhdw]|[kmgt]i?b"));
+                || (before.matches(".*=[\\d.]+") && name.matches("(?i)" + UNIT))
+                || (before.matches(".*\\.(ms|bytes)=.*") && name.matches("(?i)([\\d.]+" + UNIT + ")+"));
         parsed.require(
                 !continuesValue && !VALUE.matcher(name).matches(),
                 name + " looks like a value, so write KEY=VALUE, without blanks" + otherwise);

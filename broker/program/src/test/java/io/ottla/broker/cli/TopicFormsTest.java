@@ -88,6 +88,24 @@ class TopicFormsTest {
                         "retention.bytes=-1\n");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "capital, retention.ms,          7D,           604800000",
+        "long,    retention.ms,          2592000000ms, 2592000000",
+        "no-lag,  min.compaction.lag.ms, 0s,           0",
+        "no-size, retention.bytes,       0GB,          0"
+    })
+    void aValueWithOneMeaningIsTaken(String topic, String key, String typed, long stored) {
+        user.run(0, "topics create " + topic + " " + key + "=" + typed);
+
+        assertThat(user.run(0, "topics describe " + topic)).contains(key + "=" + stored + "\n");
+    }
+
+    @Test
+    void aNameMayFollowASetting() {
+        assertThat(user.run(0, "topics create 4g retention.ms=1000 minor 5g")).contains("4g", "minor", "5g");
+    }
+
     @Test
     void theAddressComesFromTheClientsFileUnlessAnOptionGivesOne(@TempDir Path folder) throws IOException {
         user.run(0, "topics create addressed");
@@ -115,6 +133,12 @@ class TopicFormsTest {
         "2, topics create a retention 7d,          7d looks like a value",
         "2, topics create a cleanup.policy= delete, delete looks like a value",
         "2, topics create a retention.ms=7 days,   days looks like a value",
+        "2, topics create a retention.ms=30 min,   min looks like a value",
+        "2, topics create a retention.ms=1 Year,   Year looks like a value",
+        "2, topics create a retention.bytes=10 G,  G looks like a value",
+        "2, topics create a retention.ms=1h 30min, 30min looks like a value",
+        "2, topics create a retention.ms=0x,       retention.ms: '0x' is no duration",
+        "2, topics create a retention.ms=1H30M,    retention.ms: '1H30M' is no duration",
         "2, topics create a retention.ms=7M,       retention.ms: '7M' is no duration",
         "2, topics create a retention.bytes=10G,   50MB or 1.5GiB",
         "2, topics create a b=1 b=2,               given twice",

@@ -24,8 +24,9 @@ public final class Times {
     private static final String EXAMPLES =
             "write it like 15m, 2h, yesterday, 14:30, 2030-01-31 or '2030-01-31 14:30 UTC'";
 
-    private static final Pattern SPAN = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?) ?"
+    private static final Pattern SPAN = Pattern.compile("(\\d{10,15}(?= ?ms)|\\d{1,9}(?:\\.\\d{1,9})?) ?"
             + "(ms|s|secs?|seconds?|m|mins?|minutes?|h|hrs?|hours?|d|days?|w|weeks?)(?![a-z]) ?");
+    private static final Pattern MONTHS_OR_MINUTES = Pattern.compile("\\d ?M(?![A-Za-z])");
     private static final Pattern CLOCK = Pattern.compile("(?i)(?:^|[ T_]|, ?)(?:at )?(?<hour>\\d\\d?)"
             + "(?::(?<minute>\\d\\d)(?::(?<second>\\d\\d)(?:[.,](?<fraction>\\d{1,9}))?)?|(?= ?[ap]\\.?m))"
             + "(?: ?(?<half>[ap])\\.?m\\.?(?![a-z]))?"
@@ -73,7 +74,9 @@ public final class Times {
      * @throws IllegalArgumentException unless the text is a duration above 0
      */
     public static long durationMs(String typed) {
-        long ms = spanMs(typed.strip()).orElse(0);
+        long ms = MONTHS_OR_MINUTES.matcher(typed).find()
+                ? 0
+                : spanMs(typed.strip().toLowerCase(Locale.ROOT)).orElse(0);
         if (ms == 0) {
             throw new IllegalArgumentException("'" + typed + "' is no duration above 0, such as 30s, 5m, 1h30m or 7d");
         }

@@ -12,6 +12,9 @@ public final class SettingUnits {
     /** The broker judges a plain number, and an empty value. */
     private static final Pattern WITHOUT_UNIT = Pattern.compile("\\s*([-+]?\\d+)?\\s*");
 
+    /** Many settings may be 0, unlike the durations and sizes of options. */
+    private static final Pattern ZERO = Pattern.compile("(?i)0 ?(ms|[smhdw]|([kmgt]i?)?b)");
+
     private static final Pattern RETENTION = Pattern.compile("(log\\.)?retention\\.(ms|bytes)");
     private static final Set<String> NO_LIMIT = Set.of("forever", "unlimited", "infinite");
 
@@ -32,7 +35,9 @@ public final class SettingUnits {
             return "-1";
         }
         try {
-            return Long.toString(isTime ? Times.durationMs(typed) : ByteSize.parse(typed));
+            return ZERO.matcher(typed).matches()
+                    ? "0"
+                    : Long.toString(isTime ? Times.durationMs(typed) : ByteSize.parse(typed));
         } catch (IllegalArgumentException wrong) {
             throw new IllegalArgumentException(key + ": " + LogText.printable(wrong.getMessage()), wrong);
         }
