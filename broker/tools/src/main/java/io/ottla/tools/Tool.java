@@ -21,16 +21,26 @@ public final class Tool {
 
     private static final Pattern OWN_COMMAND = Pattern.compile("io\\.ottla\\.tools\\.(read|write)\\..*");
 
-    private static final String TOPICS_TOOL = "org.apache.kafka.tools.TopicCommand";
-    private static final String SHORT_FORMS = """
+    private static final String TOPIC_FORMS = """
             Usage: ottla topics create NAME... [-p PARTITIONS] [-r REPLICAS] [KEY=VALUE...]
+                   ottla topics alter NAME... [-p PARTITIONS] [--unset KEY] [KEY=VALUE...]
                    ottla topics list
                    ottla topics describe NAME...
                    ottla topics delete NAME...
 
             Each of these has a help of its own, such as 'ottla topics create --help'.
-            With options in place of these words, Kafka's tool runs. Its help follows.
             """;
+    private static final String GROUP_FORMS = """
+            Usage: ottla groups list
+                   ottla groups describe NAME...
+                   ottla groups reset NAME --to PLACE | --offset N | --shift N
+                   ottla groups delete NAME...
+
+            Each of these has a help of its own, such as 'ottla groups reset --help'.
+            """;
+    private static final Map<String, String> SHORT_FORMS = Map.of(
+            "org.apache.kafka.tools.TopicCommand", TOPIC_FORMS,
+            "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand", GROUP_FORMS);
 
     /** The exit code of Kafka's tools for a wrong option. */
     private static final int FAILED = 1;
@@ -54,8 +64,9 @@ public final class Tool {
         boolean isShort = Boolean.getBoolean(BY_SHORT_NAME);
         String main = isShort ? OF_SHORT_NAMES.getOrDefault(chosen, chosen) : chosen;
         boolean isShortAdminTool = isShort && !main.startsWith("io.ottla.");
-        if (isShort && main.equals(TOPICS_TOOL) && arguments.has("--help|-h")) {
-            System.out.println(SHORT_FORMS);
+        if (isShort && SHORT_FORMS.containsKey(main) && arguments.has("--help|-h")) {
+            System.out.println(SHORT_FORMS.get(main)
+                    + "With options in place of these words, Kafka's tool runs. Its help follows.\n");
         }
         PlainErrors errors = new PlainErrors(System.err, isShortAdminTool);
         System.setErr(errors);

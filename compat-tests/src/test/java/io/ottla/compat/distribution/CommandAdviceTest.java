@@ -72,4 +72,18 @@ class CommandAdviceTest {
         assertThat(help.text() + help.errors()).contains("--replica-assignment");
         assertThat(ottla("kafka-topics --help").text()).doesNotContain("ottla topics");
     }
+
+    @Test
+    void theHelpNamesEachShortForm() {
+        for (String command : List.of("topics", "groups")) {
+            List<String> forms = ottla("__names steps " + command)
+                    .text()
+                    .lines()
+                    .map(step -> "ottla " + command + " " + step)
+                    .toList();
+
+            assertThat(forms).isNotEmpty();
+            assertThat(ottla("help " + command).text()).contains(forms);
+        }
+    }
 }

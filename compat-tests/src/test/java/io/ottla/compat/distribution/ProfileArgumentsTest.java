@@ -162,6 +162,21 @@ class ProfileArgumentsTest {
         assertThat(arguments("kafka-log-dirs --describe")).isEqualTo("@localhost:9092 --describe");
     }
 
+    @Test
+    void theAddressInTheClientsFileMayTakeSeveralLines() throws IOException {
+        Files.delete(profiles);
+        String text = "# C:\\\r\nbootstrap.servers=x:1,\\\r\n  y:2\r\nclient.id=a\\\n bootstrap.servers=z:3\n";
+        Path own = Files.writeString(home.resolve("own"), text);
+
+        assertThat(arguments("topics --list --command-config " + own)).startsWith("@x:1,y:2 --list");
+    }
+
+    @Test
+    void theValuesOfShortFormsAreNotCompletedAsNames() {
+        assertThat(run("__complete e groups reset billing --to").text()).isEqualTo("earliest\nlatest\n");
+        assertThat(run("__complete r topics alter orders --unset").text()).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({"UTF-8", "UTF-16LE"})
     void withoutAProfileTheAddressComesFromTheClientsFile(String encoding) throws IOException {
