@@ -29,7 +29,7 @@ final class GroupStepsProgram extends ShortForm {
             "--to",
             "PLACE",
             GroupStepsProgram::place,
-            "earliest, latest, or a time such as 2h, yesterday or '2030-01-31 14:30'.");
+            "earliest, latest, or a time such as 2h, yesterday or 'Jan 31 14:30'.");
     private static final Option<ResetTarget> OFFSET = Option.of(
             "--offset",
             "N",
@@ -63,7 +63,9 @@ final class GroupStepsProgram extends ShortForm {
                         "Moves the offsets of a group without members. Needs --to, --offset or --shift.",
                         "Example: ottla groups reset billing --to 2h")
                 .with(Option.words("NAME", "The name of the group."), TO, OFFSET, SHIFT, TOPICS, PARTITIONS, DRY_RUN)
-                .with(force("Also takes an --offset outside the log, and goes to the nearest end."));
+                .with(
+                        force(
+                                "Also takes an --offset outside the log or a time in the future, and rewinds repartition topics."));
         Usage delete = step("Deletes groups without members.")
                 .with(NAMES, DRY_RUN, force("Also deletes a group that has offsets."));
         return steps("Lists, describes, resets and deletes groups of all types.")
@@ -81,13 +83,18 @@ final class GroupStepsProgram extends ShortForm {
             case "latest", "end" -> ResetTarget.LATEST;
             default -> {
                 if (text.matches("[-+]?\\d+")) {
-                    throw new IllegalArgumentException("a number has several meanings; write --offset " + text
-                            + ", --shift " + text + ", a time such as 15m, or a timestamp after @");
+                    throw new IllegalArgumentException("a number has several meanings; write " + meaningsOf(text));
                 }
                 yield new ResetTarget(
                         ResetTarget.Kind.TIME, Times.parse("", text, ZonedDateTime.now(ZoneId.systemDefault())));
             }
         };
+    }
+
+    private static String meaningsOf(String number) {
+        String offset = number.matches("\\d+") ? "--offset " + number + ", " : "";
+        String time = number.matches("\\d{10}|\\d{13}") ? "--to @" + number + " for a timestamp" : "a time such as 15m";
+        return offset + "--shift " + number + ", or " + time;
     }
 
     private static ResetTarget number(ResetTarget.Kind kind, String form, String text) {
@@ -137,7 +144,7 @@ final class GroupStepsProgram extends ShortForm {
     private int list(Arguments parsed) throws IOException, InterruptedException {
         try (CommandClient client = connect(parsed)) {
             GroupListing listing = new GroupListing(client, ClientClock.REAL);
-            List<GroupReport> groups = listing.withOffsets(listing.all());
+            List<GroupReport> groups = listing.withOffsets();
             output.table(GroupReport.listTable(groups));
             output.json(() -> GroupReport.listJson(groups));
         }
@@ -147,7 +154,7 @@ final class GroupStepsProgram extends ShortForm {
     private int describe(Arguments parsed, List<String> names) throws IOException, InterruptedException {
         try (CommandClient client = connect(parsed)) {
             GroupListing listing = new GroupListing(client, ClientClock.REAL);
-            List<GroupReport> groups = listing.describe(listing.named(names));
+            List<GroupReport> groups = listing.describe(names);
             for (GroupReport group : groups) {
                 output.text(group == groups.getFirst() ? List.of() : List.of(""));
                 output.text(List.of(group.title()), List.of(Highlight.of(Colour.CYAN, "^[^,]+")));

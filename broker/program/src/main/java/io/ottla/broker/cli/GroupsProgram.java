@@ -31,9 +31,8 @@ final class GroupsProgram extends ListingCommand {
     @Override
     JsonObject result(Arguments parsed, BrokerCalls brokers, boolean describes)
             throws IOException, InterruptedException {
-        List<String> ids = parsed.all(GROUP);
+        List<String> ids = parsed.has(ALL_GROUPS) ? List.of() : parsed.all(GROUP);
         GroupListing listing = new GroupListing(brokers, ClientClock.REAL);
-        var groups = ids.isEmpty() || parsed.has(ALL_GROUPS) ? listing.all() : listing.named(ids);
-        return describes ? GroupReport.detailsJson(listing.describe(groups)) : listing.list(groups);
+        return describes ? GroupReport.detailsJson(listing.describe(ids)) : listing.list(listing.find(ids));
     }
 }

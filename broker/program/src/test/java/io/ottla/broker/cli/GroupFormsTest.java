@@ -121,6 +121,27 @@ class GroupFormsTest {
     }
 
     @Test
+    void aStreamsApplicationRereadsItsRepartitionTopicsOnlyByForce() throws Exception {
+        var own = new TopicPartition("app-counts-repartition", 0);
+        user.run(0, "topics create " + own.topic());
+        Map<String, Object> client = Map.of("bootstrap.servers", broker.bootstrapServers());
+        try (var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>(own.topic(), "value")).get();
+        }
+        commitFourAndSix("app");
+        admin.alterConsumerGroupOffsets("app", Map.of(own, new OffsetAndMetadata(1)))
+                .all()
+                .get();
+
+        assertThat(user.run(1, "groups reset app --to earliest")).contains(own.toString(), "without --topic", "twice");
+        assertThat(offsetsOf("app")).containsExactly(4L, 6L);
+
+        user.run(0, "groups reset app --to latest");
+        user.run(0, "groups reset app --to earliest --topic orders");
+        assertThat(offsetsOf("app")).containsExactly(2L, 0L);
+    }
+
+    @Test
     void theJsonOfAResetHasTheFormerOffsets() throws Exception {
         commitFourAndSix("scripted");
 
@@ -182,6 +203,9 @@ class GroupFormsTest {
         "2, reset kept earliest,                 exactly one group",
         "2, reset kept --to latest --shift 1,    exactly one of --to",
         "2, reset kept --to 100,                 write --offset 100",
+        "2, reset kept --to -5,                  'write --shift -5, or a time'",
+        "2, reset kept --to 1896100200,          --to @1896100200",
+        "1, reset kept --to 2200-01-31,          'is in the future, so the group skips all records'",
         "2, reset kept --to soon,                is no time",
         "2, reset kept --offset -1,              is no offset",
         "2, reset kept --to latest --partition 0, --partition needs --topic",

@@ -14,6 +14,7 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ListGroupsResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -135,7 +136,30 @@ class ListingTest {
                     ? new ListGroupsResponse().errorCode(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code())
                     : connection.send(id, call);
 
-            assertThat(new GroupListing(calls, ClientClock.REAL).all()).hasSize(2);
+            assertThat(new GroupListing(calls, ClientClock.REAL).find(List.of()))
+                    .hasSize(2);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LIST_OFFSETS, true", "OFFSET_FETCH, true", "LIST_OFFSETS, false", "DESCRIBE_GROUPS, false"})
+    void aListingOutlastsABrokerThatFails(ApiKey failing, boolean isList) throws Exception {
+        var address = new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), broker.endpoints().getFirst().port());
+        var isDown = new AtomicBoolean(true);
+        try (var connection = BrokerConnection.plain(address, 30_000)) {
+            BrokerCalls calls = (id, call) -> {
+                if (call.api() == failing && isDown.getAndSet(false)) {
+                    throw new ConnectException("Connection refused");
+                }
+                return connection.send(id, call);
+            };
+            GroupListing listing = new GroupListing(calls, ClientClock.REAL);
+
+            var groups = isList ? listing.withOffsets() : listing.describe(List.of("@@readers"));
+
+            assertThat(isDown).isFalse();
+            assertThat(groups.getFirst().title()).contains("@@readers", "lag 2");
         }
     }
 

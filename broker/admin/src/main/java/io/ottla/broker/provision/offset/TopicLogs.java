@@ -60,7 +60,8 @@ public record TopicLogs(BrokerCalls client, Map<TopicPartition, LedPartition> pa
         for (TopicPartition partition : partitions.keySet()) {
             if (!offsets.containsKey(partition)) {
                 throw new RefusedChangeException(
-                        Kind.UNAVAILABLE, "no leader tells the offsets of " + partition + ": try again");
+                        Kind.UNAVAILABLE,
+                        "no leader tells the offsets of " + partition + ": try again, or see if its brokers run");
             }
         }
         return offsets;

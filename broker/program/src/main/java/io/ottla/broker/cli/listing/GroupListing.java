@@ -28,14 +28,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads what {@code ottla groups} shows, for groups of all types. For use by one thread. */
+/** Reads what {@code ottla groups} shows, for groups of all types. Waits for coordinators and leaders that start or move. For use by one thread. */
 public final class GroupListing {
     private static final long PATIENCE_MS = 15_000;
 
     private final BrokerCalls brokers;
     private final Patience patience;
 
-    private final Map<TopicPartition, MetadataResponsePartition> partitions;
+    private final Map<TopicPartition, MetadataResponsePartition> partitions = new HashMap<>();
     private final Map<Uuid, String> topicNames = new HashMap<>();
 
     /** A group, and the broker that has listed it. */
@@ -44,14 +44,25 @@ public final class GroupListing {
     public GroupListing(BrokerCalls brokers, ClientClock clock) throws IOException {
         this.patience = new Patience(clock, PATIENCE_MS);
         this.brokers = brokers;
-        MetadataResponse cluster = Topics.all(brokers);
-        this.partitions = Topics.partitions(cluster);
-        cluster.topics().forEach(topic -> topicNames.put(topic.topicId(), topic.name()));
+        // A wrong address or login fails here, without retries.
+        Topics.none(brokers);
     }
 
-    /** Returns all groups that the user may see, by name. Waits for coordinators that start or move. */
-    public Collection<Found> all() throws IOException, InterruptedException {
-        return patience.ask(this::listedByAll);
+    /** Returns the groups with these ids, or without ids all groups that the user may see, by name. */
+    public Collection<Found> find(List<String> ids) throws IOException, InterruptedException {
+        return patience.ask(() -> listed(ids));
+    }
+
+    private Collection<Found> listed(List<String> ids) throws IOException {
+        return ids.isEmpty() ? listedByAll() : named(ids);
+    }
+
+    /** Begins each attempt at a report, since leaders and coordinators move when a broker fails. */
+    private void readLeaders() throws IOException {
+        MetadataResponse cluster = Topics.all(brokers);
+        partitions.clear();
+        partitions.putAll(Topics.partitions(cluster));
+        cluster.topics().forEach(topic -> topicNames.put(topic.topicId(), topic.name()));
     }
 
     private Collection<Found> listedByAll() throws IOException {
@@ -67,14 +78,14 @@ public final class GroupListing {
     }
 
     /** Asks only the coordinators of these groups, so other brokers may be away. */
-    public Collection<Found> named(List<String> ids) throws IOException, InterruptedException {
+    private Collection<Found> named(List<String> ids) throws IOException {
         List<Found> groups = new ArrayList<>();
         for (String id : new TreeSet<>(ids)) {
-            groups.add(patience.ask(() -> listedBy(valueOf(Groups.coordinatorOf(brokers, id), id)))
+            groups.add(listedBy(valueOf(Groups.coordinatorOf(brokers, id), id))
                     .filter(found -> found.group().id().equals(id))
                     .findFirst()
-                    .orElseThrow(() ->
-                            new IOException("there is no group '" + id + "'; 'ottla groups list' shows the groups")));
+                    .orElseThrow(() -> new LastingException(
+                            "there is no group '" + id + "'; 'ottla groups list' shows the groups")));
         }
         return groups;
     }
@@ -89,7 +100,14 @@ public final class GroupListing {
     }
 
     /** Returns the groups with their offsets and without their members, which takes few requests for any number. */
-    public List<GroupReport> withOffsets(Collection<Found> groups) throws IOException {
+    public List<GroupReport> withOffsets() throws IOException, InterruptedException {
+        return patience.ask(() -> {
+            readLeaders();
+            return withOffsets(listedByAll());
+        });
+    }
+
+    private List<GroupReport> withOffsets(Collection<Found> groups) throws IOException {
         Map<String, Map<TopicPartition, GroupOffsets.Row>> offsets = new HashMap<>();
         for (var held : groups.stream()
                 .collect(Collectors.groupingBy(Found::coordinator))
@@ -109,7 +127,15 @@ public final class GroupListing {
                 .toList();
     }
 
-    public List<GroupReport> describe(Collection<Found> groups) throws IOException {
+    /** @param ids empty for all groups */
+    public List<GroupReport> describe(List<String> ids) throws IOException, InterruptedException {
+        return patience.ask(() -> {
+            readLeaders();
+            return withMembers(listed(ids));
+        });
+    }
+
+    private List<GroupReport> withMembers(Collection<Found> groups) throws IOException {
         List<GroupReport> described = new ArrayList<>();
         for (Found found : groups) {
             String id = found.group().id();

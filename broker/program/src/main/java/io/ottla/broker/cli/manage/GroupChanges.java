@@ -3,6 +3,8 @@ package io.ottla.broker.cli.manage;
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.peer.client.GroupRight;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Topics;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Resets and deletes groups without members, by the rules of the console. */
@@ -34,7 +37,14 @@ public record GroupChanges(CommandClient client, ClientClock clock, Outcome outc
                     + " has no offsets here; name a topic by --topic, and a place other than --shift");
             return;
         }
+        require(reset.group(), GroupRight.READ, "a reset");
         explain(reset, target);
+        if (scope.topics().isEmpty()) {
+            named(rewoundRepartitions(groupId, reset))
+                    .map(names -> "without --topic, the application also rereads its own output in " + names
+                            + ", and so processes those records twice")
+                    .ifPresent(outcome::harm);
+        }
         if (!outcome.isSuccess()) {
             return;
         }
@@ -48,6 +58,25 @@ public record GroupChanges(CommandClient client, ClientClock clock, Outcome outc
                 groupId,
                 (outcome.isDryRun() ? "Would reset" : "Reset") + " the group " + groupId + " in "
                         + Words.some(reset.steps().size(), "partition") + effectOf(reset.steps()));
+    }
+
+    /** Checks the right beforehand, so that a dry run fails where the change would fail. */
+    private void require(IdleGroup idle, GroupRight right, String change) throws IOException {
+        GroupOffsets group = idle.group();
+        if (right.isDenied(client, group.coordinator(), idle.type(), group.groupId())) {
+            outcome.problem(change + " needs the right " + right.aclName() + " on the group " + group.groupId());
+        }
+    }
+
+    /** A Kafka Streams application writes its rewound input to its repartition topics again. */
+    private static List<TopicPartition> rewoundRepartitions(String groupId, Reset reset) {
+        Pattern own = Pattern.compile(
+                Pattern.quote(groupId) + "-.*-(repartition|subscription-(registration|response)-topic)");
+        return reset.steps().stream()
+                .filter(step -> step.to() < step.from())
+                .map(OffsetStep::partition)
+                .filter(partition -> own.matcher(partition.topic()).matches())
+                .toList();
     }
 
     /** Says where the reset does not give what its user may expect. */
@@ -66,7 +95,11 @@ public record GroupChanges(CommandClient client, ClientClock clock, Outcome outc
                         .ifPresent(outcome::note);
             case TIME -> {
                 String time = Times.shown(target.value(), ZoneId.systemDefault());
-                outcome.note("the time is " + time);
+                if (target.value() > clock.nowMs() && !outside.isEmpty()) {
+                    outcome.harm("the time " + time + " is in the future, so the group skips all records before it");
+                } else {
+                    outcome.note("the time is " + time);
+                }
                 named(outside)
                         .map(names -> "no record is that new in " + names + ", where the group goes to the end")
                         .ifPresent(outcome::note);
@@ -76,7 +109,8 @@ public record GroupChanges(CommandClient client, ClientClock clock, Outcome outc
             }
         }
         if (reset.group().type().equals("streams")) {
-            outcome.note("the application's state stays as it is; 'ottla kafka-streams-application-reset' clears it");
+            outcome.note("the application's state stays as it is. To clear the state, run"
+                    + " 'ottla kafka-streams-application-reset', and KafkaStreams.cleanUp() on each instance");
         }
     }
 
@@ -148,6 +182,7 @@ public record GroupChanges(CommandClient client, ClientClock clock, Outcome outc
         List<IdleGroup> groups = new ArrayList<>();
         for (String id : groupIds) {
             IdleGroup group = patiently(() -> IdleGroup.find(client, id));
+            require(group, GroupRight.DELETE, "a deletion");
             int partitions = patiently(group::offsets).size();
             if (partitions > 0) {
                 outcome.harm("the group " + id + " loses its offsets in " + Words.some(partitions, "partition")
