@@ -14,9 +14,9 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ListGroupsResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +47,26 @@ class ListingTest {
 
     private static Ottla broker;
     private static String topicId;
+
+    /** Adds the time of a timeout, which the test does not wait for. */
+    private static final class JumpingClock implements ClientClock {
+        private long lostMs;
+
+        @Override
+        public long nowMs() {
+            return REAL.nowMs() + lostMs;
+        }
+
+        @Override
+        public long steadyMs() {
+            return REAL.steadyMs() + lostMs;
+        }
+
+        @Override
+        public void sleep(long ms) throws InterruptedException {
+            REAL.sleep(ms);
+        }
+    }
 
     @BeforeAll
     static void start() throws Exception {
@@ -147,14 +167,16 @@ class ListingTest {
         var address = new InetSocketAddress(
                 InetAddress.getLoopbackAddress(), broker.endpoints().getFirst().port());
         var isDown = new AtomicBoolean(true);
+        var clock = new JumpingClock();
         try (var connection = BrokerConnection.plain(address, 30_000)) {
             BrokerCalls calls = (id, call) -> {
                 if (call.api() == failing && isDown.getAndSet(false)) {
-                    throw new ConnectException("Connection refused");
+                    clock.lostMs = 30_000;
+                    throw new SocketTimeoutException("Read timed out");
                 }
                 return connection.send(id, call);
             };
-            GroupListing listing = new GroupListing(calls, ClientClock.REAL);
+            GroupListing listing = new GroupListing(calls, clock);
 
             var groups = isList ? listing.withOffsets() : listing.describe(List.of("@@readers"));
 

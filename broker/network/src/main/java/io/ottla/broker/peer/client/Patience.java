@@ -50,6 +50,17 @@ public final class Patience {
         }
     }
 
+    /** Like {@link #ask}, but the time begins at the first failure. So a step outlasts one timeout at a hung broker. */
+    public <R> R askBeyondTimeout(Step<R> step) throws IOException, InterruptedException {
+        try {
+            return step.run();
+        } catch (LastingException refusal) {
+            throw refusal;
+        } catch (IOException passing) {
+            return ask(step);
+        }
+    }
+
     public void insist(Action action) throws IOException, InterruptedException {
         ask(() -> {
             action.run();

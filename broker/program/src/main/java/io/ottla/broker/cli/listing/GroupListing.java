@@ -50,7 +50,7 @@ public final class GroupListing {
 
     /** Returns the groups with these ids, or without ids all groups that the user may see, by name. */
     public Collection<Found> find(List<String> ids) throws IOException, InterruptedException {
-        return patience.ask(() -> listed(ids));
+        return patience.askBeyondTimeout(() -> listed(ids));
     }
 
     private Collection<Found> listed(List<String> ids) throws IOException {
@@ -101,7 +101,7 @@ public final class GroupListing {
 
     /** Returns the groups with their offsets and without their members, which takes few requests for any number. */
     public List<GroupReport> withOffsets() throws IOException, InterruptedException {
-        return patience.ask(() -> {
+        return patience.askBeyondTimeout(() -> {
             readLeaders();
             return withOffsets(listedByAll());
         });
@@ -129,7 +129,7 @@ public final class GroupListing {
 
     /** @param ids empty for all groups */
     public List<GroupReport> describe(List<String> ids) throws IOException, InterruptedException {
-        return patience.ask(() -> {
+        return patience.askBeyondTimeout(() -> {
             readLeaders();
             return withMembers(listed(ids));
         });

@@ -205,7 +205,7 @@ public record GroupChanges(CommandClient client, ClientClock clock, Outcome outc
     /** Repeats a question while a coordinator or a leader starts or moves. */
     private <T> T patiently(Patience.Step<T> question) throws IOException, InterruptedException {
         Topics.none(client);
-        return new Patience(clock, COORDINATOR_TIMEOUT_MS).ask(() -> {
+        return new Patience(clock, COORDINATOR_TIMEOUT_MS).askBeyondTimeout(() -> {
             try {
                 return question.run();
             } catch (RefusedChangeException e) {
