@@ -26,6 +26,11 @@ record Comparison(
     /** A date, a time of day or a version, whose order as a text is what the user means. */
     private static final Pattern WITH_GROUPS = Pattern.compile("\\d++(?:[-:/]\\w|\\.\\d++\\.\\d)");
 
+    private static final Pattern YEAR_LAST = Pattern.compile("\\d\\d?([-/.])\\d\\d?\\1\\d{4}\\b");
+
+    /** A text such as 007 is an id, and differs from 7. */
+    private static final Pattern LEADING_ZERO = Pattern.compile("0\\d");
+
     enum Operator {
         EQUAL("="),
         UNEQUAL("!="),
@@ -67,6 +72,10 @@ record Comparison(
             return isLiteral && !text.isEmpty() && (text.charAt(0) == '-' || Character.isDigit(text.charAt(0)));
         }
 
+        boolean isNull() {
+            return isLiteral && text.equals("null");
+        }
+
         boolean isBoolean() {
             return isLiteral && (text.equals("true") || text.equals("false"));
         }
@@ -87,6 +96,10 @@ record Comparison(
         }
         String text = operand.startsWith("\"") ? JsonWalk.unquoted(operand) : inner;
         Optional<BigDecimal> number = numberIn(text.replaceAll("(?<=\\d)_(?=\\d)", ""));
+        if (operator.isOrder() && YEAR_LAST.matcher(text).lookingAt()) {
+            throw ConditionParser.unreadable(
+                    operand, ": dates are compared as texts, so they need the year first, as in 2030-01-31");
+        }
         if (operator.isOrder() && !isQuoted && number.isEmpty()) {
             refuseMistypedNumber(operand);
         }
@@ -129,9 +142,9 @@ record Comparison(
             case AT_MOST -> hasOrder(field, order -> order <= 0);
             case GREATER -> hasOrder(field, order -> order > 0);
             case AT_LEAST -> hasOrder(field, order -> order >= 0);
-            case CONTAINS -> field.text().contains(text);
-            case MATCHES -> pattern.orElseThrow().isFoundIn(meter.apply(field.text()));
-            case MATCHES_NOT -> !pattern.orElseThrow().isFoundIn(meter.apply(field.text()));
+            case CONTAINS -> !field.isNull() && field.text().contains(text);
+            case MATCHES -> !field.isNull() && pattern.orElseThrow().isFoundIn(meter.apply(field.text()));
+            case MATCHES_NOT -> field.isNull() || !pattern.orElseThrow().isFoundIn(meter.apply(field.text()));
         };
     }
 
@@ -152,6 +165,39 @@ record Comparison(
                 && numberIn(field.text()).isEmpty();
     }
 
+    /**
+     * Tells if the order as texts is misleading, since the two first differ in a separator or in numbers of different
+     * lengths. Examples are 9:30 and 10:15, or a blank and a T before the time of day.
+     */
+    boolean isOtherForm(Field field) {
+        if (!operator.isOrder()
+                || field.isLiteral()
+                || !WITH_GROUPS.matcher(text).lookingAt()) {
+            return false;
+        }
+        String own = field.text();
+        int common = Math.min(own.length(), text.length());
+        int at = 0;
+        while (at < common && own.charAt(at) == text.charAt(at)) {
+            at++;
+        }
+        int digits = digitsAt(text, at);
+        return at < common && (digits == 0 || digits != digitsAt(own, at));
+    }
+
+    private static int digitsAt(String text, int from) {
+        int end = from;
+        while (end < text.length() && Character.isDigit(text.charAt(end))) {
+            end++;
+        }
+        return end - from;
+    }
+
+    /** True for an operand such as [1] or [], which stands for a whole list, and not for an element. */
+    boolean isList() {
+        return operator.isEquality() && text.startsWith("[") && text.endsWith("]");
+    }
+
     /** Python and SQL write True, NULL and None. */
     private boolean isLiteral(String literal) {
         return isQuoted
@@ -160,9 +206,19 @@ record Comparison(
     }
 
     private boolean isEqualTo(Field field) {
-        return field.text().equals(text)
-                || ((field.isBoolean() || field.text().equals("null")) && isLiteral(field.text()))
-                || (number.isPresent() && !isQuoted && hasOrder(field, order -> order == 0));
+        if (field.isNull()) {
+            return !isQuoted && isLiteral("null");
+        }
+        String own = field.text();
+        return own.equals(text)
+                || ((own.equals("true") || own.equals("false") || own.equals("null")) && isLiteral(own))
+                || (number.isPresent() && !isQuoted && hasOrder(field, order -> order == 0) && !isId(field));
+    }
+
+    private boolean isId(Field field) {
+        return !field.isNumber()
+                && (LEADING_ZERO.matcher(text).lookingAt()
+                        || LEADING_ZERO.matcher(field.text()).lookingAt());
     }
 
     /** Null is neither before nor after a text, and only a number has an order with a number. */

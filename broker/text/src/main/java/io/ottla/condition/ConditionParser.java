@@ -26,6 +26,7 @@ final class ConditionParser {
             Pattern.compile(FIELD + "\\s*+(?<operator>[=!<>~]++)\\s*+(?<operand>" + STRING + "|'[^']*+'|[^\\s\"']++)");
     private static final Pattern AND = Pattern.compile("\\s++(?i:and|&&)(?:\\s++|(?=\\())");
     private static final Pattern OR = Pattern.compile("\\s++(?i:or|\\|\\|)(?:\\s++|(?=\\())");
+    private static final Pattern JOINED_WORD = Pattern.compile("[^\"'].*[&|,;]" + FIELD + "[=!<>~].*");
     private static final Pattern OPENING = Pattern.compile("\\(\\s*+");
     private static final Pattern CLOSING = Pattern.compile("\\s*+\\)");
 
@@ -87,6 +88,9 @@ final class ConditionParser {
         String sign = clause.group("operator");
         Comparison.Operator operator = Comparison.Operator.of(sign).orElseThrow(() -> unreadable(sign, ""));
         String operand = withoutClosingBrackets(clause.group("operand"));
+        if (JOINED_WORD.matcher(operand).matches()) {
+            throw unreadable(operand, ": 'and' or 'or' joins two clauses, with blanks around it");
+        }
         at = clause.start("operand") + operand.length();
         List<String> path = NAME.matcher(clause.group("path"))
                 .results()

@@ -20,12 +20,15 @@ public final class JsonWalk {
     private final String text;
     private final List<String> path;
     private final Visitor visitor;
+    private boolean keepsLists;
     private int at;
 
     private JsonWalk(String text, List<String> path, Visitor visitor) {
         this.text = text;
         this.path = path;
         this.visitor = visitor;
+        // Some producers of .NET begin with a byte order mark.
+        this.at = text.startsWith("\uFEFF") ? 1 : 0;
     }
 
     /**
@@ -37,6 +40,17 @@ public final class JsonWalk {
             visitor.found(text, false);
         } else {
             new JsonWalk(text, path, visitor).value(0, 0);
+        }
+    }
+
+    /** Like {@link #visit}, but an array at the end of the path is one value. */
+    static void visitWhole(String text, List<String> path, Visitor visitor) {
+        if (path.isEmpty()) {
+            visitor.found(text, false);
+        } else {
+            JsonWalk walk = new JsonWalk(text, path, visitor);
+            walk.keepsLists = true;
+            walk.value(0, 0);
         }
     }
 
@@ -74,7 +88,7 @@ public final class JsonWalk {
     private void value(int step, int depth) {
         if (depth > DEPTH_MAX) {
             skipValue();
-        } else if (take('[')) {
+        } else if (!(keepsLists && step == path.size()) && take('[')) {
             do {
                 value(step, depth + 1);
             } while (take(','));

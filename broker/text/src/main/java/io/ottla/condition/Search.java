@@ -15,12 +15,20 @@ public final class Search {
     /** A pattern reads the clock after this many characters. */
     private static final int READS_PER_CHECK = 256;
 
+    /** The most characters of a field in a doubt. */
+    private static final int SHOWN_MAX = 40;
+
     /** The parts of one record. Each is asked for only if the condition needs it. */
     public interface Parts {
         /** Returns the JSON or the text of the key or the value, or "null". Empty for other bytes. */
         Optional<String> text(boolean isKey);
 
-        /** Returns the value of each header with this name, as text, or "null". */
+        /** Tells a null key or value from one with the text "null". */
+        default boolean isNull(boolean isKey) {
+            return false;
+        }
+
+        /** Returns the value of each header with this name, as text, or null. */
         List<String> headers(String name);
     }
 
@@ -30,6 +38,7 @@ public final class Search {
         private boolean hasField;
         private boolean hasSameType;
         private boolean hasOtherType;
+        private Optional<String> ofOtherForm = Optional.empty();
 
         Tally(Where.Clause clause) {
             this.clause = clause;
@@ -88,13 +97,28 @@ public final class Search {
                 best[0] = holds(tally, new Comparison.Field(text, isLiteral)) ? Verdict.HOLDS : Verdict.FAILS;
             }
         };
+        boolean isKey = clause.source() == Where.Source.KEY;
         if (clause.source() == Where.Source.HEADER) {
-            record.headers(clause.path().getFirst()).forEach(text -> visitor.found(text, false));
+            record.headers(clause.path().getFirst())
+                    .forEach(text -> visitor.found(text == null ? "null" : text, text == null));
+        } else if (clause.path().isEmpty() && record.isNull(isKey)) {
+            visitor.found("null", true);
         } else {
-            texts.computeIfAbsent(clause.source(), source -> record.text(source == Where.Source.KEY))
-                    .ifPresent(json -> JsonWalk.visit(json, clause.path(), visitor));
+            texts.computeIfAbsent(clause.source(), source -> record.text(isKey))
+                    .ifPresent(json -> visit(json, clause, visitor));
         }
         return best[0];
+    }
+
+    /** An operand such as [1] stands for a whole list. In quotes, it may also be the text of a list's element. */
+    private static void visit(String json, Where.Clause clause, JsonWalk.Visitor visitor) {
+        Comparison comparison = clause.comparison();
+        if (comparison.isList()) {
+            JsonWalk.visitWhole(json, clause.path(), visitor);
+        }
+        if (!comparison.isList() || (comparison.isQuoted() && comparison.operator() == Comparison.Operator.EQUAL)) {
+            JsonWalk.visit(json, clause.path(), visitor);
+        }
     }
 
     private boolean holds(Tally tally, Comparison.Field field) {
@@ -104,6 +128,10 @@ public final class Search {
             boolean isOtherType = comparison.isOtherType(field);
             tally.hasOtherType |= isOtherType;
             tally.hasSameType |= !isOtherType;
+            if (tally.ofOtherForm.isEmpty() && comparison.isOtherForm(field)) {
+                tally.ofOtherForm = Optional.of(
+                        field.text().substring(0, Math.min(field.text().length(), SHOWN_MAX)));
+            }
         }
         boolean isTimed = comparison.pattern().isPresent();
         long startNanos = isTimed ? clockNanos.getAsLong() : 0;
@@ -136,6 +164,8 @@ public final class Search {
                 doubts.add(tally.clause.field() + " has values of another type than " + comparison.text()
                         + ", which cannot be compared with it");
             }
+            tally.ofOtherForm.ifPresent(field -> doubts.add(tally.clause.field() + " is compared as text, but '" + field
+                    + "' has another form than '" + comparison.text() + "', so their order may be wrong"));
         }
         if (unsearched > 0) {
             doubts.add("some fields were not searched, since the pattern takes too long; write a simpler pattern");

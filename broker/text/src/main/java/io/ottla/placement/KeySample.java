@@ -29,7 +29,7 @@ public final class KeySample {
         /** Tells a writer that uses this partitioner what to expect. Empty if all keys are where Java puts them. */
         public Optional<String> remark() {
             if (strays > 0) {
-                return Optional.of(strays + " of " + keys + " recent keys of the topic are in other partitions than "
+                return Optional.of(strays + " of " + keys + " sampled keys of the topic are in other partitions than "
                         + partitioner.title() + " gives them, as after partitions were added, or with another"
                         + " partitioner. So a key's old and new records may be in different partitions");
             }

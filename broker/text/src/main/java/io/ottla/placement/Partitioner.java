@@ -62,6 +62,11 @@ public enum Partitioner {
         };
     }
 
+    /** Returns a hash of 64 bits, which tells keys apart. */
+    public static long fingerprintOf(byte[] key) {
+        return ((long) murmur2(key) << Integer.SIZE) | Integer.toUnsignedLong(crc32(key));
+    }
+
     private static int murmur2(byte[] key) {
         // The algorithm reads whole words in little-endian order, and then the rest byte by byte.
         ByteBuffer words = ByteBuffer.wrap(key).order(ByteOrder.LITTLE_ENDIAN);

@@ -96,6 +96,10 @@ class WhereTest {
             key =~ "a(?=b)"         ; no pattern of RE2
             key =~ "((a{99}){99}){99}" ; too large
             value.n > 1k            ; no unit
+            value.d > 31.01.2030    ; year first
+            value.d < 1/31/2030     ; year first
+            key=a&&value.n=1        ; with blanks around
+            key=a,value.n=1         ; with blanks around
             value.n < 10MB          ; no unit
             value.n > 1.5s          ; no unit
             value.n > $100          ; no unit
@@ -124,6 +128,18 @@ class WhereTest {
             value.b != FALSE | {"b":false}    | FAILS
             value.b = "True" | {"b":true}     | FAILS
             value.b = None   | {"b":null}     | HOLDS
+            value.b = True   | {"b":"true"}   | HOLDS
+            value = 007      | 7              | FAILS
+            value.id = 7     | {"id":"007"}   | FAILS
+            value.n = 007    | {"n":7}        | HOLDS
+            value.n = 0.5    | {"n":"0.50"}   | HOLDS
+            value = [1]      | [1]            | HOLDS
+            value != [1]     | [1]            | FAILS
+            value.l = []     | {"l":[]}       | HOLDS
+            value.s = "[x]"  | {"s":["[x]"]}  | HOLDS
+            value.s ~ n      | {"s":null}     | FAILS
+            value.s ~ n      | {"s":"null"}   | HOLDS
+            value.n = 1      | \uFEFF{"n":1}  | HOLDS
             value.v > 1.2.3  | {"v":"1.2.4"}  | HOLDS
             value.t < 10:30  | {"t":"09:15"}  | HOLDS
             value ~ failed   | [WARN] failed  | HOLDS
@@ -197,5 +213,23 @@ class WhereTest {
             }
         }
         assertThat(judge("value.a = 7", "[".repeat(100_000))).isEqualTo(Where.Verdict.LACKS_FIELD);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2030-01-31 10:00 | 2030-01-31T09:00:00Z | 1
+            9:30             | 10:15                | 1
+            1.2.9            | 1.2.10               | 1
+            2030-1-5         | 2030-01-31           | 1
+            2030-01-31       | 2030-01-31T09:00:00Z | 0
+            2030-01-31T10:00 | 2030-01-31T09:00:00Z | 0
+            1.2.9            | 1.3.10               | 0
+            """)
+    void aTimeOrVersionOfAnotherFormIsNamed(String typed, String field, int doubts) {
+        Search search = search("value > '" + typed + "'");
+
+        search.judge(new Parts(field));
+
+        assertThat(search.doubts()).hasSize(doubts);
     }
 }

@@ -194,4 +194,31 @@ class RecordEdgesTest {
         assertThat(shell.succeeds(write + "stamped").errors()).contains("LogAppendTime");
         assertThat(shell.succeeds(write + "brief").errors()).contains("retention.ms=3600000");
     }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void plainLinesIntoWriteSayWhatTheyLack() throws Exception {
+        create("keyed", 1, Map.of());
+
+        assertThat(shell.succeeds("echo v | ottla write $AT keyed --key k && ottla read $AT keyed | cat")
+                        .errors())
+                .doesNotContain("--json");
+        assertThat(shell.succeeds("ottla read $AT keyed | ottla write $AT keyed")
+                        .errors())
+                .contains("no keys, headers, timestamps or partitions");
+    }
+
+    /** The first records of all partitions together exceed the heap. */
+    @Test
+    void largeRecordsOfManyPartitionsAreMerged() throws Exception {
+        create("wide", 200, Map.of());
+        try (var producer = producer(Map.of())) {
+            for (int partition = 0; partition < 200; partition++) {
+                producer.send(new ProducerRecord<>("wide", partition, "k" + partition, "x".repeat(900_000)))
+                        .get();
+            }
+        }
+
+        assertThat(shell.succeeds("ottla read $AT wide --format {key}").lines()).hasSize(200);
+    }
 }

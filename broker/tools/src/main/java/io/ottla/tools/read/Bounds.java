@@ -5,6 +5,7 @@ import io.ottla.tools.command.TopicPartitions;
 import io.ottla.tools.scan.Range;
 import io.ottla.tools.scan.Scan;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,7 +114,8 @@ final class Bounds {
         Map<TopicPartition, Range> ranges = new LinkedHashMap<>(logs);
         ranges.replaceAll((partition, log) -> log.within(selection.offsets()));
         if (selection.times().from() > 0) {
-            Map<TopicPartition, Long> firsts = firstOffsetsAt(selection.times().from());
+            Map<TopicPartition, Long> firsts =
+                    firstOffsetsAt(logs.keySet(), selection.times().from());
             ranges.replaceAll((partition, range) -> range.within(new Range(firsts.get(partition), Long.MAX_VALUE)));
         }
         if (selection.times().hasEnd()) {
@@ -124,7 +126,8 @@ final class Bounds {
     }
 
     private Map<TopicPartition, Long> endsOfTimes(Map<TopicPartition, Range> ranges, Scan scan) {
-        Map<TopicPartition, Long> ends = firstOffsetsAt(selection.times().end());
+        Map<TopicPartition, Long> ends =
+                firstOffsetsAt(logs.keySet(), selection.times().end());
         Map<TopicPartition, Range> later = new HashMap<>(ranges);
         later.replaceAll((partition, range) -> range.within(new Range(ends.get(partition), Long.MAX_VALUE)));
         int inRowMax = Math.max(LATER_RECORDS_MIN, LATER_RECORDS / ranges.size());
@@ -146,14 +149,16 @@ final class Bounds {
     }
 
     /** Returns the offset of each partition's first record from this time on, or else the partition's end. */
-    private Map<TopicPartition, Long> firstOffsetsAt(long timestampMs) {
+    Map<TopicPartition, Long> firstOffsetsAt(Collection<TopicPartition> partitions, long timestampMs) {
         Map<TopicPartition, Long> asked = new HashMap<>();
-        logs.keySet().forEach(partition -> asked.put(partition, timestampMs));
+        partitions.forEach(partition -> asked.put(partition, timestampMs));
         Map<TopicPartition, OffsetAndTimestamp> found = consumer.offsetsForTimes(asked);
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        logs.forEach((partition, log) -> offsets.put(
+        partitions.forEach(partition -> offsets.put(
                 partition,
-                found.get(partition) == null ? log.end() : found.get(partition).offset()));
+                found.get(partition) == null
+                        ? logs.get(partition).end()
+                        : found.get(partition).offset()));
         return offsets;
     }
 }

@@ -7,6 +7,7 @@ import io.ottla.condition.Search;
 import io.ottla.condition.Where;
 import io.ottla.tools.command.Options;
 import io.ottla.tools.command.WrongUseException;
+import io.ottla.tools.decode.Decoded;
 import io.ottla.tools.registry.Part;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,24 +22,29 @@ final class Filter implements Predicate<ConsumerRecord<byte[], byte[]>> {
     private final Decoder decoder;
     private final Optional<Search> search;
 
-    /** Has one character for each byte of the text in UTF-8, so that binary records can be searched too. */
-    private final Optional<String> wanted;
+    /** Has one character for each byte of each text in UTF-8, so that binary records can be searched too. */
+    private final List<String> wanted;
 
     private long searched;
+
+    /** The place of the first key or value that the condition needs, and that is no text. */
+    private Optional<String> unreadable = Optional.empty();
 
     Filter(Options options, Selection selection, Decoder decoder) {
         this.selection = selection;
         this.decoder = decoder;
         try {
             search = Where.parseAll(options.all("--where")).map(Search::new);
-        } catch (IllegalArgumentException unreadable) {
-            throw new WrongUseException(unreadable.getMessage());
+        } catch (IllegalArgumentException wrong) {
+            throw new WrongUseException(wrong.getMessage());
         }
-        wanted = options.value("--find").map(text -> new String(text.getBytes(UTF_8), ISO_8859_1));
+        wanted = options.all("--find").stream()
+                .map(text -> new String(text.getBytes(UTF_8), ISO_8859_1))
+                .toList();
     }
 
     boolean isSearch() {
-        return search.isPresent() || wanted.isPresent();
+        return search.isPresent() || !wanted.isEmpty();
     }
 
     long searched() {
@@ -52,6 +58,8 @@ final class Filter implements Predicate<ConsumerRecord<byte[], byte[]>> {
                 .filter(fields -> !fields.isEmpty())
                 .ifPresent(fields -> remarks.add("no record has the fields of the condition ("
                         + String.join(", ", fields) + "); check their names"));
+        unreadable.ifPresent(place -> remarks.add("the condition passes over bytes that are not UTF-8, such as " + place
+                + "; --find searches those too"));
         return remarks;
     }
 
@@ -62,21 +70,31 @@ final class Filter implements Predicate<ConsumerRecord<byte[], byte[]>> {
             return false;
         }
         searched++;
-        return (search.isEmpty() || meets(search.get(), record)) && (wanted.isEmpty() || hasText(record));
+        return (search.isEmpty() || meets(search.get(), record))
+                && (wanted.isEmpty() || wanted.stream().allMatch(text -> hasText(record, text)));
     }
 
     private boolean meets(Search condition, ConsumerRecord<byte[], byte[]> record) {
         Search.Parts parts = new Search.Parts() {
             @Override
             public Optional<String> text(boolean isKey) {
-                return decoder.text(record, isKey ? Part.KEY : Part.VALUE);
+                Optional<String> text = decoder.text(record, isKey ? Part.KEY : Part.VALUE);
+                if (text.isEmpty() && unreadable.isEmpty()) {
+                    unreadable = Optional.of(Decoded.placeOf(record, isKey ? Part.KEY : Part.VALUE));
+                }
+                return text;
+            }
+
+            @Override
+            public boolean isNull(boolean isKey) {
+                return (isKey ? record.key() : record.value()) == null;
             }
 
             @Override
             public List<String> headers(String name) {
                 List<String> values = new ArrayList<>();
                 for (Header header : record.headers().headers(name)) {
-                    values.add(header.value() == null ? "null" : new String(header.value(), UTF_8));
+                    values.add(header.value() == null ? null : new String(header.value(), UTF_8));
                 }
                 return values;
             }
@@ -84,16 +102,16 @@ final class Filter implements Predicate<ConsumerRecord<byte[], byte[]>> {
         return condition.judge(parts) == Where.Verdict.HOLDS;
     }
 
-    private boolean hasText(ConsumerRecord<byte[], byte[]> record) {
+    private boolean hasText(ConsumerRecord<byte[], byte[]> record, String text) {
         for (Header header : record.headers()) {
-            if (hasText(header.value())) {
+            if (hasText(header.value(), text)) {
                 return true;
             }
         }
-        return hasText(decoder.bytes(record, Part.KEY)) || hasText(decoder.bytes(record, Part.VALUE));
+        return hasText(decoder.bytes(record, Part.KEY), text) || hasText(decoder.bytes(record, Part.VALUE), text);
     }
 
-    private boolean hasText(byte[] bytes) {
-        return bytes != null && new String(bytes, ISO_8859_1).contains(wanted.orElseThrow());
+    private static boolean hasText(byte[] bytes, String text) {
+        return bytes != null && new String(bytes, ISO_8859_1).contains(text);
     }
 }

@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Predicate;
@@ -38,9 +38,6 @@ final class LastRecords {
         private final Deque<Match> matches = new ArrayDeque<>();
         private final Deque<Match> inWindow = new ArrayDeque<>();
 
-        /** The timestamp of the first record in the last window. */
-        private OptionalLong reachedMs = OptionalLong.empty();
-
         Tail(Range range) {
             unread = range;
         }
@@ -52,10 +49,12 @@ final class LastRecords {
 
     private final Map<TopicPartition, Tail> tails = new LinkedHashMap<>();
     private final Scan scan;
+    private final Bounds bounds;
     private final int count;
 
-    LastRecords(Scan scan, Map<TopicPartition, Range> ranges, int count) {
+    LastRecords(Scan scan, Bounds bounds, Map<TopicPartition, Range> ranges, int count) {
         this.scan = scan;
+        this.bounds = bounds;
         this.count = count;
         ranges.forEach((partition, range) -> tails.put(partition, new Tail(range)));
     }
@@ -94,13 +93,9 @@ final class LastRecords {
             Range range = tail.unread.within(new Range(tail.unread.end() - window, Long.MAX_VALUE));
             windows.put(partition, range);
             tail.unread = new Range(tail.unread.from(), range.from());
-            tail.reachedMs = OptionalLong.empty();
         });
         scan.read(windows, record -> {
             Tail tail = tails.get(partitionOf(record));
-            if (tail.reachedMs.isEmpty()) {
-                tail.reachedMs = OptionalLong.of(record.timestamp());
-            }
             if (filter.test(record)) {
                 tail.inWindow.add(new Match(record.offset(), record.timestamp()));
                 if (tail.inWindow.size() + tail.matches.size() > count) {
@@ -131,11 +126,20 @@ final class LastRecords {
             }
         }
         if (found == count) {
-            long oldestMs = oldestFirst.element().matches.getFirst().timestampMs();
-            tails.values().stream()
-                    .filter(tail -> tail.matches.size() == count || tail.reachedMs.orElse(Long.MAX_VALUE) <= oldestMs)
-                    .forEach(Tail::close);
+            tails.values().stream().filter(tail -> tail.matches.size() == count).forEach(Tail::close);
+            skipUpTo(oldestFirst.element().matches.getFirst().timestampMs());
         }
+    }
+
+    /** Timestamps need not rise, so only the broker can tell if a partition's unread records have a newer one. */
+    private void skipUpTo(long timestampMs) {
+        List<TopicPartition> open = tails.keySet().stream()
+                .filter(partition -> !tails.get(partition).unread.isEmpty())
+                .toList();
+        bounds.firstOffsetsAt(open, Math.max(0, timestampMs + 1)).forEach((partition, offset) -> {
+            Tail tail = tails.get(partition);
+            tail.unread = tail.unread.within(new Range(offset, Long.MAX_VALUE));
+        });
     }
 
     private static TopicPartition partitionOf(ConsumerRecord<?, ?> record) {

@@ -2,12 +2,15 @@ package io.ottla.tools.read;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ottla.placement.KeyOrder;
+import io.ottla.placement.Partitioner;
 import io.ottla.tools.decode.Decoded;
 import io.ottla.tools.encode.RecordJson;
 import io.ottla.tools.registry.Part;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
@@ -21,6 +24,7 @@ final class Losses {
         LINE_BREAK("has a line break, so its record is not one line"),
         TAB("has a tab, which a line cannot tell from the key's end"),
         BYTE_ORDER_MARK("begins with a byte order mark, which 'ottla write' drops"),
+        ORDER("follows a record of that key that may be newer, so the key may end with an old value"),
         RECORD("is itself a record as JSON, so 'ottla write' needs --plain to store it as a value");
 
         private final String text;
@@ -33,10 +37,13 @@ final class Losses {
     private final Decoder decoder;
     private final Consumer<String> warnings;
     private final Set<Cause> told = EnumSet.noneOf(Cause.class);
+    private final BooleanSupplier feedsWriteCommand;
+    private KeyOrder order;
     private boolean hasToldHeader;
     private boolean isFirstLine = true;
 
-    Losses(Decoder decoder, Consumer<String> warnings) {
+    Losses(Decoder decoder, BooleanSupplier feedsWriteCommand, Consumer<String> warnings) {
+        this.feedsWriteCommand = feedsWriteCommand;
         this.decoder = decoder;
         this.warnings = warnings;
     }
@@ -58,13 +65,15 @@ final class Losses {
         if (isFirstLine && value != null && RecordJson.isTakenAsRecord(new String(value, UTF_8))) {
             tell(Cause.RECORD, record, Part.VALUE);
         }
-        isFirstLine = false;
+        checkCopy("keys, headers, timestamps or partitions");
         checkStart(record, Part.VALUE, value);
         checkEnd(record, value, true);
     }
 
     /** For a line with the key, a tab and the value. */
     void checkKeyAndValue(ConsumerRecord<byte[], byte[]> record) {
+        checkCopy("headers, timestamps or partitions");
+        checkOrder(record);
         byte[] key = decoder.bytes(record, Part.KEY);
         if (key != null && key.length == 0) {
             tell(Cause.EMPTY_KEY, record, Part.KEY);
@@ -73,6 +82,30 @@ final class Losses {
         }
         checkStart(record, Part.KEY, key);
         checkEnd(record, decoder.bytes(record, Part.VALUE), key == null || isBlank(key));
+    }
+
+    /** Other programs, such as grep, expect no more than the lines have. */
+    private void checkCopy(String missingFields) {
+        if (isFirstLine && feedsWriteCommand.getAsBoolean()) {
+            warnings.accept(
+                    "these lines give 'ottla write' no " + missingFields + "; --json keeps each record as it is");
+        }
+        isFirstLine = false;
+    }
+
+    private void checkOrder(ConsumerRecord<byte[], byte[]> record) {
+        if (record.key() == null) {
+            return;
+        }
+        if (order == null) {
+            order = new KeyOrder();
+        }
+        long fingerprint =
+                Partitioner.fingerprintOf(record.key()) + record.topic().hashCode();
+        if (order.isLate(
+                fingerprint, record.partition(), record.offset(), record.timestamp(), record.value() == null)) {
+            tell(Cause.ORDER, record, Part.KEY);
+        }
     }
 
     private void checkStart(ConsumerRecord<byte[], byte[]> record, Part part, byte[] bytes) {

@@ -1,5 +1,6 @@
 package io.ottla.tools.read;
 
+import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
@@ -7,6 +8,11 @@ import java.lang.reflect.Array;
 import java.nio.Buffer;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 
@@ -32,6 +38,38 @@ final class PipeReader {
             poll = pollOf(request.putInt(0, STANDARD_OUTPUT));
         }
         return poll.getAsInt() > 0 && (request.getShort(RETURNED_EVENTS_AT) & ERROR_OR_HANG_UP) != 0;
+    }
+
+    /** Tells if the reader is {@code ottla write}, or its launcher. False on a system without /proc. */
+    static boolean isWriteCommand() {
+        try {
+            Path pipe = Files.readSymbolicLink(Path.of("/proc/self/fd/" + STANDARD_OUTPUT));
+            if (!pipe.toString().startsWith("pipe:")) {
+                return false;
+            }
+            try (DirectoryStream<Path> processes = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
+                for (Path process : processes) {
+                    if (isWriteCommandAt(pipe, process)) {
+                        return true;
+                    }
+                }
+            }
+            return false;
+        } catch (IOException | DirectoryIteratorException unknown) {
+            return false;
+        }
+    }
+
+    private static boolean isWriteCommandAt(Path pipe, Path process) {
+        try {
+            if (!Files.readSymbolicLink(process.resolve("fd/0")).equals(pipe)) {
+                return false;
+            }
+            String command = Files.readString(process.resolve("cmdline"), StandardCharsets.ISO_8859_1);
+            return command.contains("io.ottla.tools.write.") || command.contains("ottla\0write\0");
+        } catch (IOException endedOrOfAnotherUser) {
+            return false;
+        }
     }
 
     private static IntSupplier pollOf(ByteBuffer request) {

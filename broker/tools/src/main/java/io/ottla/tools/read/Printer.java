@@ -35,6 +35,7 @@ final class Printer implements Scan.Observer {
     private final Consumer<String> warnings;
     private final ByteText pending = new ByteText();
     private BooleanSupplier hasReaderEnded = () -> false;
+    private BooleanSupplier isReaderWriteCommand = () -> false;
     private Optional<Supplier<String>> progress = Optional.empty();
     private long printedAtNanos = System.nanoTime();
 
@@ -53,7 +54,13 @@ final class Printer implements Scan.Observer {
                 new FileOutputStream(FileDescriptor.out).getChannel(),
                 new ProgressBar(System.err, Terminal.ofStandardError()));
         printer.hasReaderEnded = new PipeReader()::hasEnded;
+        printer.isReaderWriteCommand = PipeReader::isWriteCommand;
         return printer;
+    }
+
+    /** Tells if the output is known to go straight to {@code ottla write}. */
+    boolean feedsWriteCommand() {
+        return isReaderWriteCommand.getAsBoolean();
     }
 
     /** @param text stands beside the bar; empty for no bar */

@@ -44,7 +44,7 @@ final class Reading {
                 ? Layout.json(decoder, partitionCounts, screen)
                 : new Template(template, !options.has("--no-newline"), decoder, screen, ZoneId.systemDefault());
         this.printsKeys = options.has("--json") || template.contains("{key");
-        Losses losses = new Losses(decoder, printer::warn);
+        Losses losses = new Losses(decoder, printer::feedsWriteCommand, printer::warn);
         if (options.has("--json")) {
             lossCheck = losses::checkJson;
         } else if (screen.isPresent() || options.has("--format") || options.has("--no-newline")) {
@@ -80,7 +80,7 @@ final class Reading {
         }
         Scan scan = new Scan(consumer, printer);
         try {
-            boolean wantsMore = read(scan, bounds.ranges(scan));
+            boolean wantsMore = read(scan, bounds);
             printer.flush();
             if (wantsMore || selection.last().isPresent()) {
                 bounds.remarks().forEach(printer::warn);
@@ -97,9 +97,10 @@ final class Reading {
         }
     }
 
-    private boolean read(Scan scan, Map<TopicPartition, Range> ranges) {
+    private boolean read(Scan scan, Bounds bounds) {
+        Map<TopicPartition, Range> ranges = bounds.ranges(scan);
         if (selection.last().isPresent()) {
-            return new LastRecords(scan, ranges, selection.last().getAsInt()).read(filter, this::print);
+            return new LastRecords(scan, bounds, ranges, selection.last().getAsInt()).read(filter, this::print);
         }
         return printsKeys && TimeOrder.isNeeded(scan, ranges, partitionCounts)
                 ? new TimeOrder(scan, ranges, filter).read(this::print)

@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Predicate;
@@ -29,11 +30,24 @@ final class TimeOrder {
     /** The next records of one partition. */
     private static final class Lane {
         private final Deque<ConsumerRecord<byte[], byte[]>> held = new ArrayDeque<>();
+        private final TopicPartition partition;
         private long heldBytes;
         private Range unread;
 
-        Lane(Range range) {
+        /** The timestamp of the first unread record, if that is too large to be held. It is read again at its turn. */
+        private OptionalLong largeMs = OptionalLong.empty();
+
+        Lane(TopicPartition partition, Range range) {
+            this.partition = partition;
             unread = range;
+        }
+
+        boolean hasNext() {
+            return !held.isEmpty() || largeMs.isPresent();
+        }
+
+        long nextMs() {
+            return held.isEmpty() ? largeMs.orElseThrow() : held.getFirst().timestamp();
         }
     }
 
@@ -45,7 +59,7 @@ final class TimeOrder {
     TimeOrder(Scan scan, Map<TopicPartition, Range> ranges, Predicate<ConsumerRecord<byte[], byte[]>> filter) {
         this.scan = scan;
         this.filter = filter;
-        ranges.forEach((partition, range) -> lanes.put(partition, new Lane(range)));
+        ranges.forEach((partition, range) -> lanes.put(partition, new Lane(partition, range)));
         lanes.values().removeIf(lane -> lane.unread.isEmpty());
         laneBytesMax = Math.min(PARTITION_BYTES_MAX, HELD_BYTES_MAX / Math.max(1, lanes.size()));
     }
@@ -83,31 +97,41 @@ final class TimeOrder {
     boolean read(Scan.Visitor visitor) {
         fill();
         Queue<Lane> oldestFirst = new PriorityQueue<>(
-                Comparator.<Lane>comparingLong(lane -> lane.held.getFirst().timestamp())
-                        .thenComparingInt(lane -> lane.held.getFirst().partition()));
-        lanes.values().stream().filter(lane -> !lane.held.isEmpty()).forEach(oldestFirst::add);
+                Comparator.comparingLong(Lane::nextMs).thenComparingInt(lane -> lane.partition.partition()));
+        lanes.values().stream().filter(Lane::hasNext).forEach(oldestFirst::add);
         while (!oldestFirst.isEmpty()) {
             Lane oldest = oldestFirst.remove();
-            ConsumerRecord<byte[], byte[]> record = oldest.held.removeFirst();
-            oldest.heldBytes -= Scan.heapBytesOf(record);
-            if (visitor.visit(record) == Scan.Next.STOP) {
+            if (!passNext(oldest, visitor)) {
                 return false;
             }
-            if (oldest.held.isEmpty() && !oldest.unread.isEmpty()) {
+            if (!oldest.hasNext() && !oldest.unread.isEmpty()) {
                 fill();
             }
-            if (!oldest.held.isEmpty()) {
+            if (oldest.hasNext()) {
                 oldestFirst.add(oldest);
             }
         }
         return true;
     }
 
+    /** Returns false if the visitor has stopped. */
+    private boolean passNext(Lane lane, Scan.Visitor visitor) {
+        if (lane.held.isEmpty()) {
+            long offset = lane.unread.from();
+            lane.unread = new Range(offset + 1, lane.unread.end());
+            lane.largeMs = OptionalLong.empty();
+            return scan.read(Map.of(lane.partition, new Range(offset, offset + 1)), visitor);
+        }
+        ConsumerRecord<byte[], byte[]> record = lane.held.removeFirst();
+        lane.heldBytes -= Scan.heapBytesOf(record);
+        return visitor.visit(record) != Scan.Next.STOP;
+    }
+
     /** Reads on in each partition whose lane is at most half full. */
     private void fill() {
         Map<TopicPartition, Range> ranges = new HashMap<>();
         lanes.forEach((partition, lane) -> {
-            if (lane.heldBytes <= laneBytesMax / 2) {
+            if (lane.largeMs.isEmpty() && lane.heldBytes <= laneBytesMax / 2) {
                 ranges.put(partition, lane.unread);
                 lane.unread = new Range(lane.unread.end(), lane.unread.end());
             }
@@ -120,8 +144,14 @@ final class TimeOrder {
             return Scan.Next.RECORD;
         }
         Lane lane = lanes.get(new TopicPartition(record.topic(), record.partition()));
+        int bytes = Scan.heapBytesOf(record);
+        if (bytes > laneBytesMax) {
+            lane.largeMs = OptionalLong.of(record.timestamp());
+            lane.unread = new Range(record.offset(), lane.unread.end());
+            return Scan.Next.PARTITION;
+        }
         lane.held.add(record);
-        lane.heldBytes += Scan.heapBytesOf(record);
+        lane.heldBytes += bytes;
         if (lane.heldBytes < laneBytesMax) {
             return Scan.Next.RECORD;
         }

@@ -88,13 +88,14 @@ public final class RegistryClient {
 
     /** Like {@link #connect}, for a default address, where a firewall may drop each packet. Empty if nothing answers. */
     static Optional<RegistryClient> guess(Map<?, ?> given) {
+        RegistryClient registry = null;
         try {
-            RegistryClient registry =
-                    new RegistryClient(RegistrySettings.of(Optional.empty(), given), GUESS_TIMEOUT, Duration.ZERO);
+            registry = new RegistryClient(RegistrySettings.of(Optional.empty(), given), GUESS_TIMEOUT, Duration.ZERO);
             registry.check();
             return Optional.of(registry);
         } catch (RegistryException | WrongUseException absent) {
-            return Optional.empty();
+            // A server that wants a login is not absent. The caller's first request fails with that cause.
+            return Optional.ofNullable(registry).filter(found -> found.isFound);
         }
     }
 
@@ -160,6 +161,7 @@ public final class RegistryClient {
                 challengers.add(server);
                 return ask(server, path, json);
             }
+            isFound = true;
             throw new RegistryException("the schema registry at " + server
                     + (login.isPresent() ? " refuses the login" : " needs a login") + ". The file of --command-config"
                     + " gives one by " + RegistrySettings.URL + "=" + server + " and " + RegistrySettings.USER_INFO

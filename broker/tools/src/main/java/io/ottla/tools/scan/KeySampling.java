@@ -13,6 +13,7 @@ public final class KeySampling {
     private static final int PARTITIONS_MAX = 6;
 
     private static final int OFFSETS_MAX = 100;
+    private static final int PARTITION_KEYS_MAX = 100;
     private static final int PARTITION_BYTES_MAX = 1 << 20;
 
     private final Scan scan;
@@ -25,8 +26,9 @@ public final class KeySampling {
         this.logs = logs;
     }
 
+    /** Goes by the number of keys, since compaction leaves few records in a log's first offsets. */
     public KeySampling withOldest() {
-        return with(log -> log.within(new Range(0, log.from() + OFFSETS_MAX)));
+        return with(log -> log);
     }
 
     public KeySampling withNewest() {
@@ -45,10 +47,14 @@ public final class KeySampling {
                 .limit(PARTITIONS_MAX)
                 .forEach(partition -> ranges.put(partition, part.apply(logs.get(partition))));
         Map<Integer, Integer> bytesRead = new HashMap<>();
+        Map<Integer, Integer> keysRead = new HashMap<>();
         scan.read(ranges, record -> {
             // A tombstone may have followed its key into a former partition.
-            if (record.value() != null) {
+            if (record.key() != null && record.value() != null) {
                 sample.add(record.key(), record.partition());
+                if (keysRead.merge(record.partition(), 1, Integer::sum) == PARTITION_KEYS_MAX) {
+                    return Scan.Next.PARTITION;
+                }
             }
             return bytesRead.merge(record.partition(), Scan.heapBytesOf(record), Integer::sum) < PARTITION_BYTES_MAX
                     ? Scan.Next.RECORD

@@ -1,6 +1,5 @@
 package io.ottla.tools.write;
 
-import io.ottla.placement.Partitioner;
 import java.util.BitSet;
 
 /**
@@ -12,12 +11,6 @@ final class KeyFilter {
     private static final int PROBES = 4;
 
     private BitSet bits = new BitSet(0);
-
-    /** Returns a hash of 64 bits. */
-    static long hashOf(byte[] key) {
-        return ((long) Partitioner.MURMUR2.hashOf(key) << Integer.SIZE)
-                | Integer.toUnsignedLong(Partitioner.CRC32.hashOf(key));
-    }
 
     void add(long keyHash, int partition) {
         if (bits.size() == 0) {

@@ -98,6 +98,10 @@ final class LineForm implements Input.Form {
             throw new FailedException("this JSON has several lines. Add --json if it has records, --whole if it is one"
                     + " value, or --plain to store each line; jq -c makes one line of each value");
         }
+        if (line.startsWith("[") && isPrinted(line.substring(1))) {
+            throw new FailedException("it is a list of records. Pass it through jq -c '.[]', or add --plain to store"
+                    + " each line as a value");
+        }
         Optional<RecordJson> object = RecordJson.of(line);
         Set<String> names = object.map(record -> record.members().keySet()).orElse(Set.of());
         boolean isRecord = object.map(KcatLine::translated)
@@ -113,7 +117,12 @@ final class LineForm implements Input.Form {
     @Override
     public Optional<Draft> draftOf(String text) {
         if (shape == Shape.RECORDS) {
-            return record(KcatLine.translated(RecordJson.required(text)), text);
+            RecordJson line = RecordJson.required(text);
+            if (line.members().containsKey("payload") && text.indexOf('\uFFFD') >= 0) {
+                warnOnce("a line of kcat has U+FFFD, which jq and editors put in place of binary data; such a record"
+                        + " is stored as the line has it. 'ottla read --json' keeps all bytes");
+            }
+            return record(KcatLine.translated(line), text);
         }
         if (isGuessed && isPrinted(text)) {
             throw new FailedException(

@@ -1,5 +1,6 @@
 package io.ottla.tools.write;
 
+import io.ottla.placement.KeyOrder;
 import io.ottla.placement.KeySample;
 import io.ottla.placement.Partitioner;
 import io.ottla.tools.command.FailedException;
@@ -28,6 +29,10 @@ final class Placement {
     /** The number of partitions of a topic that does not exist, in a dry run. */
     static final int ANY_COUNT = Integer.MAX_VALUE;
 
+    // The bounds of the sample that shows if the kept partitions fit the keys.
+    private static final int KEPT_KEYS_MIN = 10;
+    private static final int KEPT_KEYS_MAX = 200;
+
     private enum Warning {
         MOVED,
         LATE,
@@ -38,7 +43,10 @@ final class Placement {
     private final Optional<Partitioner> named;
     private final boolean keeps;
     private final boolean goesByKey;
+    private final boolean hasOneKey;
+    private final boolean deletesKeys;
     private final Consumer<String> warnings;
+    private final KeySample kept = new KeySample();
     private final PartitionerChoice choice;
     private final Set<Warning> told = new HashSet<>();
     private Optional<TopicKeys> topic = Optional.empty();
@@ -47,6 +55,8 @@ final class Placement {
     private KeySample.Fit topicFit;
     private Tombstones tombstones;
     private KeyOrder order;
+    private int keptKeys;
+    private int keptCount;
 
     Placement(Options options, Consumer<String> warnings) {
         options.refuseTogether("--partition", "--keep-partition", "--repartition");
@@ -60,8 +70,10 @@ final class Placement {
                         .orElseThrow(() -> new WrongUseException(
                                 "--partitioner takes murmur2, crc32 or fnv1a, and not '" + name + "'")));
         keeps = options.has("--keep-partition");
+        hasOneKey = options.has("--key");
+        deletesKeys = options.has("--tombstones");
         // The former partitions say nothing about a new key.
-        goesByKey = options.has("--repartition") || options.has("--key") || named.isPresent();
+        goesByKey = options.has("--repartition") || hasOneKey || named.isPresent();
     }
 
     void lookInto(TopicKeys keys) {
@@ -89,8 +101,9 @@ final class Placement {
         }
         if (fixed.isPresent() || count == ANY_COUNT) {
             if (key != null && chosen.isEmpty() && !keeps) {
-                fixed.ifPresent(partition -> checkAgainstTopic(key, partition, count));
+                fixed.ifPresent(partition -> checkKept(draft, key, partition, count));
             }
+            checkOrder(draft, key, fixed.orElse(-1));
             return fixed;
         }
         if (key == null) {
@@ -99,10 +112,8 @@ final class Placement {
             return partition;
         }
         int home = homeOf(key, count);
-        draft.place().ifPresent(place -> {
-            checkMove(place, home, count);
-            draft.timestampMs().ifPresent(timestampMs -> checkOrder(key, place, timestampMs));
-        });
+        draft.place().ifPresent(place -> checkMove(place, home, count));
+        checkOrder(draft, key, home);
         return home < 0 || (named.isEmpty() && partitioner == Partitioner.MURMUR2)
                 ? Optional.empty()
                 : Optional.of(home);
@@ -110,17 +121,31 @@ final class Placement {
 
     /** Returns the partitions that need a tombstone too, besides that of {@link #partitionOf}. */
     List<Integer> furtherPartitionsOf(Draft tombstone, byte[] key, int count) {
-        if (topic.isEmpty() || count == 1 || fixedPartitionOf(tombstone, count).isPresent()) {
+        if (topic.isEmpty()
+                || (count == 1 && !deletesKeys)
+                || fixedPartitionOf(tombstone, count).isPresent()) {
             return List.of();
         }
         if (tombstones == null) {
-            tombstones = new Tombstones(topic.get(), each -> homeOf(each, count), warnings);
+            tombstones = new Tombstones(topic.get(), count, each -> homeOf(each, count), warnings);
         }
         return tombstones.furtherPartitionsOf(key, count);
     }
 
-    Optional<Tombstones> tombstones() {
-        return Optional.ofNullable(tombstones);
+    /** Tells what all records together have shown. */
+    void report() {
+        if (tombstones != null) {
+            tombstones.report(deletesKeys);
+        }
+        if (keptKeys > 0 && kept.partitionerOfAll(keptCount).isEmpty()) {
+            KeySample.Fit fit = kept.bestFit(keptCount);
+            if (!fit.isProven() && fit.keys() >= KEPT_KEYS_MIN) {
+                warnOnce(
+                        Warning.ELSEWHERE,
+                        () -> "records have kept the partitions of their lines, but no hash gives their keys those"
+                                + " partitions. If the keys were changed, --repartition places the records anew");
+            }
+        }
     }
 
     private Optional<Integer> fixedPartitionOf(Draft draft, int count) {
@@ -141,7 +166,13 @@ final class Placement {
         return isLeftToProducer ? -1 : partitioner.partitionOf(key, count);
     }
 
-    private void checkAgainstTopic(byte[] key, int partition, int count) {
+    private void checkKept(Draft draft, byte[] key, int partition, int count) {
+        if (keptKeys < KEPT_KEYS_MAX
+                && draft.place().flatMap(Draft.Place::offset).isPresent()) {
+            kept.add(key, partition);
+            keptKeys++;
+            keptCount = count;
+        }
         if (topicFit == null) {
             topicFit = topic.filter(keys -> count > 1)
                     .flatMap(TopicKeys::sample)
@@ -171,16 +202,27 @@ final class Placement {
         }
     }
 
-    private void checkOrder(byte[] key, Draft.Place place, long timestampMs) {
+    /** @param target the record's new partition. The order of a key's records matters only within a partition */
+    private void checkOrder(Draft draft, byte[] key, int target) {
+        if (key == null
+                || hasOneKey
+                || draft.place().flatMap(Draft.Place::offset).isEmpty()) {
+            return;
+        }
         if (order == null) {
             order = new KeyOrder();
         }
-        if (order.isLate(key, place.partition(), timestampMs)) {
+        Draft.Place place = draft.place().orElseThrow();
+        long offset = place.offset().orElseThrow();
+        boolean isTombstone = draft.value() instanceof Draft.Bytes value && value.bytes() == null;
+        long timestampMs = draft.timestampMs().orElse(0L);
+        if (order.isLate(
+                Partitioner.fingerprintOf(key) + target, place.partition(), offset, timestampMs, isTombstone)) {
             warnOnce(
                     Warning.LATE,
-                    () -> "a key may end with an old value, since its record from partition " + place.partition()
-                            + " follows a newer record from another partition; sort the lines by their timestamps,"
-                            + " or add --keep-partition");
+                    () -> "a key may end with an old value, since its record at offset " + offset + " of partition "
+                            + place.partition() + " follows one that may be newer; sort the lines by timestamp and"
+                            + " offset, or keep partitions apart by --keep-partition");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.tools.write;
 
+import io.ottla.placement.Partitioner;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
@@ -20,19 +21,19 @@ final class Tombstones {
     private long unknown;
 
     /** @param homes returns a key's home, or -1 if that is unknown */
-    Tombstones(TopicKeys topic, ToIntFunction<byte[]> homes, Consumer<String> warnings) {
+    Tombstones(TopicKeys topic, int partitionCount, ToIntFunction<byte[]> homes, Consumer<String> warnings) {
         this.homes = homes;
         this.warnings = warnings;
         isSearched = topic.forEach((key, partition) ->
-                (partition == homes.applyAsInt(key) ? atHome : strays).add(KeyFilter.hashOf(key), partition));
-        if (!isSearched) {
+                (partition == homes.applyAsInt(key) ? atHome : strays).add(Partitioner.fingerprintOf(key), partition));
+        if (!isSearched && partitionCount > 1) {
             warnings.accept("a key keeps its value in any other partition than that of its hash, since the topic"
                     + " cannot be searched (" + topic.problem() + ")");
         }
     }
 
     List<Integer> furtherPartitionsOf(byte[] key, int partitionCount) {
-        long hash = KeyFilter.hashOf(key);
+        long hash = Partitioner.fingerprintOf(key);
         int home = homes.applyAsInt(key);
         List<Integer> further = IntStream.range(0, partitionCount)
                 .filter(partition -> partition != home && strays.mayHave(hash, partition))

@@ -39,10 +39,13 @@ final class TopicKeys {
         this.scan = new Scan(consumer, observer);
     }
 
-    /** Returns some of the newest keys. Empty if the topic cannot be read. */
+    /** Returns some of the newest keys, and of the oldest if the newest prove no hash. Empty if the topic cannot be read. */
     Optional<KeySample> sample() {
         if (sample == null) {
-            sample = read(logs -> new KeySampling(scan, logs).withNewest().sample());
+            sample = read(logs -> {
+                KeySampling sampling = new KeySampling(scan, logs).withNewest();
+                return (sampling.sample().bestFit(logs.size()).isProven() ? sampling : sampling.withOldest()).sample();
+            });
         }
         return sample;
     }

@@ -93,7 +93,7 @@ final class Writing {
 
     /** Tells what the whole input has shown. */
     void report() {
-        placement.tombstones().ifPresent(tombstones -> tombstones.report(options.has("--tombstones")));
+        placement.report();
     }
 
     ProducerRecord<byte[], byte[]> recordOf(Draft draft, int partitionCount) {

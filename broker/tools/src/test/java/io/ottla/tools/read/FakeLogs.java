@@ -64,7 +64,7 @@ public final class FakeLogs extends MockConsumer<byte[], byte[]> {
     }
 
     /** Uses offsets without records, as aborted transactions do. Returns the new end. */
-    long skip(int partition, long offsets) {
+    public long skip(int partition, long offsets) {
         return ends.merge(new TopicPartition("t", partition), offsets, Long::sum);
     }
 

@@ -48,4 +48,15 @@ class IncompleteOutputTest {
         assertThat(found.output()).isNotEmpty();
         assertThat(found.warnings()).singleElement().asString().contains("(value.m)");
     }
+
+    @Test
+    void valuesThatAConditionCannotReadAreCounted() {
+        logs.add(0, START_MS, null, "{\"n\":1}");
+        logs.add(0, START_MS, null, "{\"n\":1,\"name\":\"K\u00e4se in Latin-1\"}");
+
+        assertThat(Printed.by(logs, null, "--where", "value.n = 1").warnings())
+                .singleElement()
+                .asString()
+                .contains("not UTF-8");
+    }
 }

@@ -216,4 +216,42 @@ class ReadingTest {
         assertThat(lines()).hasSize(50);
         assertThat(warnings).hasSize(6).last().asString().contains("--raw");
     }
+
+    @Test
+    void aKeysNewestRecordIsFoundBeforeCopiesOfOldRecords() throws IOException {
+        logs.add(0, START_MS + 1, "x", "old");
+        logs.add(2, START_MS + 2, "x", "new");
+        for (int copied = 0; copied < 20; copied++) {
+            logs.add(2, START_MS, "other", "copied");
+        }
+
+        assertThat(lines("--last", "1", "--where", "key = x")).containsExactly("new");
+    }
+
+    @Test
+    void eachOfSeveralTextsMustBeFound() throws IOException {
+        List.of("a", "ab", "b").forEach(value -> logs.add(0, START_MS, null, value));
+
+        assertThat(lines("--find", "a", "--find", "b")).containsExactly("ab");
+    }
+
+    @Test
+    void aNullKeyOrHeaderContainsNoText() throws IOException {
+        logs.add(0, START_MS, null, "without").headers().add("h", null);
+        logs.add(0, START_MS, "null", "text");
+
+        assertThat(lines("--where", "key ~ n or header.h =~ n")).containsExactly("text");
+        assertThat(lines("--where", "key = 'null'")).containsExactly("text");
+        assertThat(lines("--where", "key !~ n")).containsExactly("without");
+    }
+
+    /** The middle records exceed what the merge holds of a partition. */
+    @Test
+    void hugeRecordsAreMergedByTime() throws IOException {
+        for (int number = 0; number < 9; number++) {
+            logs.add(number % 2, START_MS + number, "" + number, "x".repeat(number > 1 && number < 6 ? 5 << 20 : 1));
+        }
+
+        assertThat(lines("--format", "{key}")).isEqualTo(numbers(0, 9));
+    }
 }

@@ -160,7 +160,7 @@ class KeyPlacementTest {
         assertThat(Written.into(topic, registry, "b\tv", "--keys"))
                 .singleElement()
                 .asString()
-                .contains("1 of 1 recent keys", "than murmur2", "--partitioner");
+                .contains("1 of 1 sampled keys", "than murmur2", "--partitioner");
     }
 
     @Test
@@ -217,5 +217,49 @@ class KeyPlacementTest {
                 .singleElement()
                 .asString()
                 .contains("crc32", "--repartition");
+    }
+
+    @Test
+    void olderKeysShowTheHashIfTheNewestRecordsAreTombstones() {
+        produce(produce(topic, CRC32, 6, KEYS, "old"), CRC32, 6, 1_000, null);
+        produce(topic, CRC32, 6, 1, "old");
+
+        assertThat(Written.into(topic, registry, lines("\tnew"), "--keys"))
+                .singleElement()
+                .asString()
+                .startsWith("keys go by crc32");
+    }
+
+    @Test
+    void aMistypedKeyIsCountedInATopicOfOnePartition() {
+        FakeLogs single = produce(new FakeLogs(1), MURMUR2, 1, KEYS, "v");
+
+        assertThat(Written.into(single, registry, "key1\n\"key2\"\n", "--tombstones"))
+                .containsExactly("keys that the topic does not have, so that their tombstones delete nothing: 1");
+    }
+
+    @Test
+    void editedKeysThatKeepTheirPartitionsCauseAWarning() {
+        byte[] lines = Printed.by(produce(new FakeLogs(6), MURMUR2, 6, KEYS, "v"), null, "--json")
+                .output();
+        String edited = new String(lines, UTF_8).replace("\"key\":\"", "\"key\":\"eu-");
+
+        assertThat(Written.into(new FakeLogs(6), registry, lines)).isEmpty();
+        assertThat(Written.into(topic, registry, edited))
+                .singleElement()
+                .asString()
+                .contains("--repartition");
+    }
+
+    @Test
+    void aCopyOfAGrownAndCompactedTopicEndsWithEachKeysNewestValue() {
+        FakeLogs grown = new FakeLogs(3);
+        grown.skip(0, 10_000);
+        grown.skip(1, 10_000);
+        produce(produce(grown, MURMUR2, 2, 1_000, "old"), MURMUR2, 3, 1_000, "new");
+
+        Written.into(topic, registry, Printed.by(grown, null, "--keys").output(), "--keys");
+
+        assertThat(compacted(topic).values()).hasSize(1_000).containsOnly("new");
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.tools.write;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.schemas.TestRegistry;
 import io.ottla.tools.command.FailedException;
@@ -212,5 +213,23 @@ class RoundTripTest {
         Written.into(copy, registry, "{\n\"key\":null\n" + field.drain() + "\n}\n", "--json");
 
         assertThat(copy.records().getFirst().value().length).isEqualTo(3_000_000);
+    }
+
+    @Test
+    void aListOfRecordsInOneLineIsRefused() {
+        String list = "[{\"topic\":\"t\",\"partition\":0,\"offset\":1,\"value\":\"v\"}]";
+
+        assertThatThrownBy(() -> Written.into(new FakeLogs(1), registry, list)).hasMessageContaining("jq -c '.[]'");
+    }
+
+    /** kcat prints binary data as it is, and jq replaces each byte that is not UTF-8. */
+    @Test
+    void aLineOfKcatWithReplacedBytesCausesAWarning() {
+        String line = "{\"topic\":\"t\",\"partition\":0,\"offset\":1,\"key\":null,\"payload\":\"a\uFFFD\"}";
+
+        assertThat(Written.into(new FakeLogs(1), registry, line))
+                .singleElement()
+                .asString()
+                .contains("U+FFFD");
     }
 }

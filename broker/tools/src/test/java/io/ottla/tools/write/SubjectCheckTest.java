@@ -85,4 +85,18 @@ class SubjectCheckTest {
                 .asString()
                 .contains("needs a login");
     }
+
+    @Test
+    void aRegistryOnTheBrokersHostThatNeedsALoginCausesAWarning() {
+        String host = "127.0.81.2";
+        try (FakeRegistry usual = onDefaultPortOf(host)) {
+            usual.require("Basic other");
+            var unnamed = new LazyRegistry(Optional.empty(), Map.of("bootstrap.servers", host + ":9092"));
+
+            assertThat(Written.into(topic, unnamed, "text"))
+                    .singleElement()
+                    .asString()
+                    .contains("needs a login");
+        }
+    }
 }

@@ -48,16 +48,18 @@ final class KeyLookup {
         return bytes;
     }
 
-    /** Returns the partitioner that the topic's newest keys prove, or else that of Java's producer. */
+    /** Returns the partitioner that the topic's newest or else its oldest keys prove, or else that of Java's producer. */
     Partitioner partitioner() {
         KeySample sample = new KeySample();
         try {
-            for (Log log : logs().stream().limit(SAMPLED_PARTITIONS_MAX).toList()) {
-                long from = Math.max(log.start(), log.end() - SAMPLED_OFFSETS_MAX);
-                MessageScan.readLittle(client, log.source(), from, log.end()).records().stream()
-                        .filter(record -> record.key() != null && record.value() != null)
-                        .forEach(record -> sample.add(
-                                bytesOf(record.key()), log.source().partition().partition()));
+            List<Log> logs = logs().stream().limit(SAMPLED_PARTITIONS_MAX).toList();
+            for (Log log : logs) {
+                addKeys(log, Math.max(log.start(), log.end() - SAMPLED_OFFSETS_MAX), sample);
+            }
+            if (!sample.bestFit(topic.partitions().size()).isProven()) {
+                for (Log log : logs) {
+                    addKeys(log, log.start(), sample);
+                }
             }
         } catch (IOException | Refusal unreadable) {
             doubts.accept("The key went by " + Partitioner.MURMUR2.title()
@@ -67,6 +69,14 @@ final class KeyLookup {
         KeySample.Fit fit = sample.bestFit(topic.partitions().size());
         fit.remark().ifPresent(remark -> doubts.accept("Note: " + remark + "."));
         return fit.partitioner();
+    }
+
+    private void addKeys(Log log, long from, KeySample sample) throws IOException, Refusal {
+        MessageScan.readLittle(client, log.source(), from, log.end()).records().stream()
+                .filter(record -> record.key() != null && record.value() != null)
+                .limit(SAMPLED_OFFSETS_MAX)
+                .forEach(record -> sample.add(
+                        bytesOf(record.key()), log.source().partition().partition()));
     }
 
     /** Returns the partitions besides {@code home} in which the key has a value. Compaction works within a partition. */

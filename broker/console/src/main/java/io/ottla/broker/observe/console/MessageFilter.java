@@ -58,11 +58,16 @@ final class MessageFilter {
             }
 
             @Override
+            public boolean isNull(boolean isKey) {
+                return (isKey ? record.key() : record.value()) == null;
+            }
+
+            @Override
             public List<String> headers(String name) {
                 return record.headers().stream()
                         .filter(header -> header.key().equals(name))
                         .map(header -> header.value() == null
-                                ? "null"
+                                ? null
                                 : StandardCharsets.UTF_8
                                         .decode(header.value().duplicate())
                                         .toString())

@@ -99,4 +99,28 @@ class SentKeysTest {
 
         assertAnswer(send("small", "", "x".repeat(2_000_000)), 422, "max.message.bytes");
     }
+
+    @Test
+    void olderKeysShowTheHashIfTheNewestRecordsAreTombstones() throws Exception {
+        user.createTopic("emptied", PARTITIONS);
+        for (int index = 0; index < 100; index++) {
+            if (Partitioner.CRC32.partitionOf(("key" + index).getBytes(UTF_8), PARTITIONS) == 0) {
+                send("emptied", "partition=0&key=key" + index, "old");
+            }
+        }
+        for (int index = 0; index < 100; index++) {
+            send("emptied", "partition=0&key=gone&tombstone", "");
+        }
+
+        assertAnswer(send("emptied", "key=a", "new"), 200, "keys go by crc32");
+    }
+
+    @Test
+    void aNullKeyContainsNoText() throws Exception {
+        user.createTopic("nulls", PARTITIONS);
+        send("nulls", "partition=0", "v");
+        send("nulls", "partition=1&key=north", "v");
+
+        assertThat(partitionsWhere("nulls", "key ~ n")).containsExactly(1L);
+    }
 }
