@@ -219,6 +219,32 @@ class RecordEdgesTest {
             }
         }
 
-        assertThat(shell.succeeds("ottla read $AT wide --format {key}").lines()).hasSize(200);
+        assertThat(shell.succeeds("export OTTLA_HEAP=128m; ottla read $AT wide --format {key}")
+                        .lines())
+                .hasSize(200);
+    }
+
+    /** The reader waits at its full pipe meanwhile, and the new topic is long enough for the old offsets. */
+    @Test
+    void aSlowReadFailsAtATopicThatWasCreatedAgain() throws Exception {
+        create("swapped", 1, Map.of());
+        String fill = "seq -f %099g 100000 | ottla write $AT swapped";
+
+        ToolResult result = shell.run(fill + "; ottla read $AT swapped | { head -c 1 > /dev/null; sleep 5;"
+                + " ottla topics --delete --topic swapped --bootstrap-server " + broker.bootstrap() + "; " + fill
+                + "; cat > /dev/null; }");
+
+        assertThat(result.errors()).contains("created again");
+    }
+
+    /** More than a pipe holds, so that the writer has begun when the partitions are added. */
+    @Test
+    void aSlowWriteNamesPartitionsThatWereAddedMeanwhile() throws Exception {
+        create("growing", 2, Map.of());
+
+        ToolResult result = shell.succeeds("{ seq 100000; sleep 2; ottla topics --alter --topic growing --partitions 3"
+                + " --bootstrap-server " + broker.bootstrap() + " >&2; } | ottla write $AT growing --key k");
+
+        assertThat(result.errors()).contains("has got more partitions");
     }
 }

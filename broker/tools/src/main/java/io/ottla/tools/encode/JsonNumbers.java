@@ -82,6 +82,19 @@ final class JsonNumbers {
         byDouble.computeIfAbsent(token.asDouble(), first -> new ArrayList<>()).add(token);
     }
 
+    /** Returns a large whole number that a program may have printed for a double. */
+    Optional<String> anyRounded() {
+        return tokens.stream().filter(Token::looksRounded).map(Token::text).findFirst();
+    }
+
+    /** Tells if a large number has more digits than a program prints for a double. */
+    boolean hasUnrounded() {
+        return tokens.stream()
+                .anyMatch(token -> Math.abs(token.asDouble()) >= EXACT_MAX
+                        && Double.isFinite(token.asDouble())
+                        && BigDecimal.valueOf(token.asDouble()).compareTo(token.exact()) != 0);
+    }
+
     boolean isEmpty() {
         return tokens.isEmpty();
     }

@@ -17,8 +17,8 @@ import java.time.ZonedDateTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
 
 /** The main class of {@code ottla read}. */
 public final class ReadCommand {
@@ -104,12 +104,14 @@ public final class ReadCommand {
         Map<String, Object> settings = ClientSettings.ofConsumer(given);
         settings.put("isolation.level", isCommitted ? "read_committed" : "read_uncommitted");
         if (!options.has("--follow")) {
-            readToEnds(reading, settings, isCommitted);
+            Runnable lastCheck = TopicIds.ofLongRead(given, selection.topics());
+            readToEnds(reading, selection, settings, isCommitted);
+            lastCheck.run();
             return;
         }
         try (TopicIds ids = new TopicIds(given, selection.topics(), printer::warn)) {
             ids.check();
-            if (readToEnds(reading, settings, isCommitted)) {
+            if (readToEnds(reading, selection, settings, isCommitted)) {
                 try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(forFollowing(settings))) {
                     reading.follow(consumer, ids);
                 }
@@ -117,22 +119,14 @@ public final class ReadCommand {
         }
     }
 
-    private static boolean readToEnds(Reading reading, Map<String, Object> settings, boolean isCommitted) {
+    private static boolean readToEnds(
+            Reading reading, Selection selection, Map<String, Object> settings, boolean isCommitted) {
+        Optional<HighWatermarks> asked =
+                isCommitted ? Optional.of(HighWatermarks.ask(settings, selection)) : Optional.empty();
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings)) {
-            return isCommitted
-                    ? reading.readToEnds(consumer, partitions -> highWatermarks(settings, partitions))
+            return asked.isPresent()
+                    ? reading.readToEnds(consumer, partitions -> asked.get().await())
                     : reading.readToEnds(consumer);
-        }
-    }
-
-    /** A consumer of committed records cannot ask for these. */
-    private static Map<TopicPartition, Long> highWatermarks(
-            Map<String, Object> ofCommitted, List<TopicPartition> partitions) {
-        Map<String, Object> settings = new HashMap<>(ofCommitted);
-        settings.put("isolation.level", "read_uncommitted");
-        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings)) {
-            consumer.assign(partitions);
-            return consumer.endOffsets(partitions);
         }
     }
 

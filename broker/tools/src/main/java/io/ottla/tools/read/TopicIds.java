@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Uuid;
@@ -21,6 +23,7 @@ final class TopicIds implements AutoCloseable {
     private static final Duration FRESH_FOR_RECORDS = Duration.ofMillis(100);
 
     private static final Duration FRESH_WHILE_IDLE = Duration.ofSeconds(5);
+    private static final long LONG_READ_MS = 1_000;
     private static final int REQUEST_TIMEOUT_MS = 2_000;
     private static final int CHECK_TIMEOUT_MS = 5_000;
 
@@ -39,6 +42,28 @@ final class TopicIds implements AutoCloseable {
         this.admin = Admin.create(settings);
         this.topics = topics;
         this.warnings = warnings;
+    }
+
+    /**
+     * Notes the ids once a read has lasted for a second, so that a short read needs no further client.
+     *
+     * @return the check for the end of the read
+     */
+    static Runnable ofLongRead(Map<String, Object> given, List<String> topics) {
+        CompletableFuture<TopicIds> noted = CompletableFuture.supplyAsync(
+                () -> {
+                    TopicIds ids = new TopicIds(given, topics, silence -> {});
+                    ids.check();
+                    return ids;
+                },
+                CompletableFuture.delayedExecutor(LONG_READ_MS, TimeUnit.MILLISECONDS));
+        return () -> {
+            if (noted.isDone() && !noted.isCompletedExceptionally()) {
+                try (TopicIds ids = noted.join()) {
+                    ids.check();
+                }
+            }
+        };
     }
 
     /** Call this before printing a record, or else with {@code hasRecord} false after a poll. */

@@ -27,7 +27,8 @@ final class PartitionerChoice {
 
     void preview(List<Draft> drafts) {
         for (Draft draft : drafts) {
-            draft.place().ifPresent(place -> {
+            // A line without an offset names the partition that the user wants, which shows no hash.
+            draft.place().filter(place -> place.offset().isPresent()).ifPresent(place -> {
                 sourceCount = place.partitionCount().filter(count -> count > 0);
                 draft.key().knownBytes().ifPresent(key -> copied.add(key, place.partition()));
             });

@@ -12,6 +12,7 @@ import io.ottla.tools.command.WrongUseException;
 import io.ottla.tools.decode.Decoded;
 import io.ottla.tools.encode.Brackets;
 import io.ottla.tools.encode.Draft;
+import io.ottla.tools.encode.LargeNumbers;
 import io.ottla.tools.encode.RecordEncoder;
 import io.ottla.tools.encode.Rounding;
 import io.ottla.tools.registry.LazyRegistry;
@@ -36,6 +37,7 @@ final class Payloads {
     private final Set<Framed.Pointer> checked = new HashSet<>();
     private final Rounding rounding;
     private final SubjectCheck subjects;
+    private final LargeNumbers numbers = new LargeNumbers();
     private RecordEncoder encoder;
 
     Payloads(String topic, Options options, LazyRegistry registry, Consumer<String> warnings) {
@@ -58,6 +60,8 @@ final class Payloads {
     /** The result has no partition and no timestamp. */
     ProducerRecord<byte[], byte[]> recordOf(Draft given) {
         Draft draft = rounding.undo(given);
+        noteNumbers(draft.key());
+        noteNumbers(draft.value());
         if (options.has("--encode")) {
             return encoder().encode(draft);
         }
@@ -69,6 +73,20 @@ final class Payloads {
             return new ProducerRecord<>(topic, null, keyBytes.bytes(), valueBytes.bytes(), draft.headers());
         }
         return encoder().encode(draft.with(key, value));
+    }
+
+    /** {@link Rounding} checks JSON that names a schema, and plain text is not read as JSON. */
+    private void noteNumbers(Draft.Content content) {
+        if (content instanceof Draft.Text text
+                && text.named().isEmpty()
+                && (text.plain().isEmpty() || options.has("--encode"))) {
+            numbers.note(text.json());
+        }
+    }
+
+    /** Tells what the whole input has shown. */
+    void report() {
+        numbers.warning().ifPresent(warnings);
     }
 
     /** Returns the bytes, or else the text if it must be encoded. */

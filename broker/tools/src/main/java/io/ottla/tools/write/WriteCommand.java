@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** The main class of {@code ottla write}. */
@@ -80,6 +81,9 @@ public final class WriteCommand {
 
     /** A broker that creates a topic on first use needs less time than this. */
     private static final Duration CREATION_MAX = Duration.ofSeconds(5);
+
+    /** A shorter run is not worth a second look at the topic. */
+    private static final Duration LONG_RUN_MIN = Duration.ofSeconds(2);
 
     private WriteCommand() {}
 
@@ -133,8 +137,12 @@ public final class WriteCommand {
                     rehearse(topic, existing, writing, writing.drafts(in));
                     return;
                 }
+                long startNanos = System.nanoTime();
                 try (Producer<byte[], byte[]> producer = new KafkaProducer<>(ofProducer(settings, existing))) {
                     checkTimestamps(send(producer, topic, existing, writing, writing.drafts(in)), topic, settings);
+                }
+                if (existing > 0 && writing.hasKeys() && System.nanoTime() - startNanos > LONG_RUN_MIN.toNanos()) {
+                    checkGrowth(topic, existing, ofConsumer);
                 }
             }
         }
@@ -156,6 +164,19 @@ public final class WriteCommand {
             Duration age = Duration.ofMillis(
                     System.currentTimeMillis() - sent.oldestTimestampMs().getAsLong());
             Retention.warningFor(topic, age, settings).ifPresent(Program::say);
+        }
+    }
+
+    /** The command's own clients keep their metadata for minutes. */
+    private static void checkGrowth(String topic, int countAtStart, Map<String, Object> ofConsumer) {
+        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(ofConsumer)) {
+            if (consumer.partitionsFor(topic, CREATION_MAX).size() > countAtStart) {
+                Program.say("the topic has got more partitions meanwhile, so keys and tombstones may have missed their"
+                        + " new partitions; write them again");
+            }
+        } catch (KafkaException unknown) {
+            // All records are written, which is what the exit code tells.
+            return;
         }
     }
 

@@ -34,6 +34,7 @@ final class Writing {
     private final Payloads payloads;
     private final List<Header> addedHeaders;
     private final Optional<Draft.Content> givenKey;
+    private boolean hasKeys;
 
     Writing(String topic, Options options, LazyRegistry registry, Consumer<String> warnings) {
         this.topic = topic;
@@ -91,14 +92,21 @@ final class Writing {
         return records;
     }
 
+    /** True if a record so far had a key. */
+    boolean hasKeys() {
+        return hasKeys;
+    }
+
     /** Tells what the whole input has shown. */
     void report() {
+        payloads.report();
         placement.report();
     }
 
     ProducerRecord<byte[], byte[]> recordOf(Draft draft, int partitionCount) {
         ProducerRecord<byte[], byte[]> record =
                 payloads.recordOf(givenKey.isPresent() ? draft.with(givenKey.get(), draft.value()) : draft);
+        hasKeys |= record.key() != null;
         addedHeaders.forEach(record.headers()::add);
         return new ProducerRecord<>(
                 topic,

@@ -262,4 +262,13 @@ class KeyPlacementTest {
 
         assertThat(compacted(topic).values()).hasSize(1_000).containsOnly("new");
     }
+
+    @Test
+    void aTypedPartitionShowsNoHash() {
+        int ofKcat = CRC32.partitionOf("a".getBytes(UTF_8), 6);
+        String lines = "{'key':'a','value':'v','partition':" + ofKcat + "}\n{'key':'order-17','value':'v'}";
+
+        assertThat(Written.into(topic, registry, lines.replace('\'', '"'), "--json"))
+                .noneMatch(text -> text.startsWith("keys go by crc32"));
+    }
 }

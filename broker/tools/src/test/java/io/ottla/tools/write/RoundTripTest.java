@@ -232,4 +232,18 @@ class RoundTripTest {
                 .asString()
                 .contains("U+FFFD");
     }
+
+    @Test
+    void jsonWhoseLargeNumbersAllLookRoundedCausesAWarning() {
+        String rounded = "{\"value\":{\"id\":1234567890123456800,\"text\":\"1234567890123456789\"}}\n";
+        String exact = "{\"value\":{\"id\":1234567890123456789}}\n";
+
+        assertThat(Written.into(new FakeLogs(1), registry, rounded, "--json"))
+                .singleElement()
+                .asString()
+                .contains("1234567890123456800", "may have rounded");
+        assertThat(Written.into(new FakeLogs(1), registry, rounded + exact, "--json"))
+                .isEmpty();
+        assertThat(Written.into(new FakeLogs(1), registry, rounded, "--plain")).isEmpty();
+    }
 }
