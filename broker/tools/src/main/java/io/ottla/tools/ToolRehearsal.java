@@ -4,6 +4,7 @@ import io.ottla.option.Usage;
 import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.ClientSettings;
 import io.ottla.tools.command.Options;
+import io.ottla.tools.read.ReadRehearsal;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.File;
@@ -83,6 +84,7 @@ public final class ToolRehearsal {
         run("TopicCommand", "--list");
         System.setIn(new ByteArrayInputStream("one\ntwo\n".getBytes(StandardCharsets.UTF_8)));
         run("ConsoleProducer", "--topic", TOPIC);
+        ReadRehearsal.run(server, TOPIC);
         run(
                 "consumer.ConsoleConsumer",
                 "--topic",
@@ -106,7 +108,7 @@ public final class ToolRehearsal {
                 "--add-config",
                 "retention.ms=1000");
         run("ConfigCommand", "--describe", "--entity-type", "topics", "--entity-name", TOPIC);
-        // Ottla's own commands cannot run here, since the jars for schemas are not in the archive. Their parser can.
+        // Ottla's own commands cannot run here, since the jars for schemas are not in the archive. Parts of them can.
         Usage own = ClientSettings.addTo(new Usage().with(AddedOptions.SCHEMA_CHOICE));
         new Options(own, List.of(TOPIC, "--bootstrap-server", server, "-h")).refuseUnknown("", Map.of());
     }

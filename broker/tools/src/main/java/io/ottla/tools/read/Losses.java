@@ -62,7 +62,7 @@ final class Losses {
     /** For a line with only the value. */
     void checkValue(ConsumerRecord<byte[], byte[]> record) {
         byte[] value = decoder.bytes(record, Part.VALUE);
-        if (isFirstLine && value != null && RecordJson.isTakenAsRecord(new String(value, UTF_8))) {
+        if (isFirstLine && value != null && has(value, '{') && RecordJson.isTakenAsRecord(new String(value, UTF_8))) {
             tell(Cause.RECORD, record, Part.VALUE);
         }
         checkCopy("keys, headers, timestamps or partitions");
