@@ -56,7 +56,7 @@ public final class Search {
 
     private final Where where;
     private final LongSupplier clockNanos;
-    private final Map<Where.Clause, Tally> tallies = new IdentityHashMap<>();
+    private final IdentityHashMap<Where.Clause, Tally> tallies = new IdentityHashMap<>();
     private final List<Tally> inOrder = new ArrayList<>();
     private final Map<Where.Source, Optional<String>> texts = new EnumMap<>(Where.Source.class);
     private long patternNanosLeft;

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that each row of {@code bin/launcher/commands} fits its class. */
 class CommandTableTest {
-    private record Row(String name, String className, List<String> traits, boolean asksCluster) {}
+    record Row(String name, String className, List<String> traits, boolean asksCluster) {}
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final PrintStream out = new PrintStream(printed, true, UTF_8);

@@ -52,7 +52,10 @@ public final class EncodingProducer {
         Function<Draft, ProducerRecord<byte[], byte[]>> records = draft -> encoder.encode(rounding.undo(draft));
         Input input = new Input(System.in, form);
         if (options.has("--dry-run")) {
-            Program.say("records that fit: " + input.forEach(records::apply) + "; none was sent");
+            long fitting = input.forEach(draft -> {
+                var unused = records.apply(draft);
+            });
+            Program.say("records that fit: " + fitting + "; none was sent");
             return;
         }
         SecurityProbe.start(ofProducer);

@@ -102,7 +102,8 @@ final class Reading {
         if (selection.last().isPresent()) {
             return new LastRecords(scan, bounds, ranges, selection.last().getAsInt()).read(filter, this::print);
         }
-        return printsKeys && TimeOrder.isNeeded(scan, ranges, partitionCounts)
+        boolean mergesByTime = printsKeys && TimeOrder.isNeeded(scan, ranges, partitionCounts);
+        return mergesByTime
                 ? new TimeOrder(scan, ranges, filter).read(this::print)
                 : scan.read(ranges, this::printIfChosen);
     }

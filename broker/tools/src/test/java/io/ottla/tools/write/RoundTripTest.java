@@ -71,7 +71,7 @@ class RoundTripTest {
             .toList();
 
     /** The options of both commands, and the fields that the form carries. */
-    private enum Pair {
+    enum Pair {
         VALUES("", "", record -> Arrays.asList(Written.textOf(record.value()))),
         PLAIN_VALUES("", "--plain", VALUES.fields),
         KEYS("--keys", "--keys", record -> Arrays.asList(Written.textOf(record.key()), Written.textOf(record.value()))),
