@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -33,17 +34,15 @@ public final class Main {
         Instant since = ProcessStart.ofThisOne();
         StandardOutputLogging.use();
         PrintStream out = StandardOutputLogging.resultStream(args);
-        Program.Outcome outcome = new Program(new EmbeddedBroker(), System.getenv(), out, System.err).run(since, args);
-        if (outcome instanceof Program.Outcome.Serving serving) {
-            serveUntilSignal(serving.broker());
+        Program.Outcome outcome = new Program(new StoppedBySignal(), System.getenv(), out, System.err).run(since, args);
+        if (outcome instanceof Program.Outcome.Serving) {
+            serveUntilSignal();
         } else if (outcome instanceof Program.Outcome.Done done) {
             System.exit(done.exitCode());
         }
     }
 
-    /** Stops the broker cleanly on a signal. The process then exits with 0 instead of the signal's number. */
-    private static void serveUntilSignal(Program.Running broker) throws InterruptedException {
-        Runtime.getRuntime().addShutdownHook(new StopThread(broker));
+    private static void serveUntilSignal() throws InterruptedException {
         if (System.getProperty(IN_PLACE_OF_KAFKA) != null) {
             // Scripts that start Kafka wait for the last three words.
             System.out.println("Ottla serves in place of Kafka: Kafka Server started");
@@ -120,17 +119,44 @@ public final class Main {
         return Optional.empty();
     }
 
-    private static final class StopThread extends Thread {
-        private final Program.Running broker;
+    /** Listens for signals before the start, since a broker serves its first clients before the start returns. */
+    private static final class StoppedBySignal implements Program.Starter {
+        @Override
+        public Program.Running start(Settings settings) {
+            StopThread stop = new StopThread();
+            Runtime.getRuntime().addShutdownHook(stop);
+            try {
+                stop.broker = new EmbeddedBroker().start(settings);
+                return stop.broker;
+            } finally {
+                stop.startEnded.countDown();
+            }
+        }
+    }
 
-        private StopThread(Program.Running broker) {
+    /** Stops the broker cleanly on a signal. The process then exits with 0 instead of the signal's number. */
+    private static final class StopThread extends Thread {
+        /** A start that takes longer, such as one that waits for controllers, ends with the signal's number. */
+        private static final long START_WAIT_MS = 2_000;
+
+        private final CountDownLatch startEnded = new CountDownLatch(1);
+
+        /** Null until the start has succeeded. */
+        private volatile Program.Running broker;
+
+        private StopThread() {
             super("stop");
-            this.broker = broker;
         }
 
         @Override
         public void run() {
-            Runtime.getRuntime().halt(stopBroker());
+            try {
+                if (startEnded.await(START_WAIT_MS, TimeUnit.MILLISECONDS) && broker != null) {
+                    Runtime.getRuntime().halt(stopBroker());
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
         }
 
         private int stopBroker() {
