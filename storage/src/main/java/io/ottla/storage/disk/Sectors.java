@@ -69,6 +69,22 @@ public final class Sectors {
         return (int) (next - position);
     }
 
+    /**
+     * Like {@link #readAround}, for a copy that replaces a file of {@code folder}. The filler would destroy bytes whose
+     * read error passes. So a sector gets the filler only if it fails again after the disk has delivered other bytes.
+     *
+     * @throws IOException if the disk refuses all reads in the folder
+     */
+    public static int readToReplace(Disk disk, Path folder, DiskFile file, long position, ByteBuffer target)
+            throws IOException {
+        int read = readUpToError(file, position, target);
+        if (target.hasRemaining() && position + read < file.size()) {
+            requireReadableFolder(disk, folder);
+            read += readAround(file, position + read, target);
+        }
+        return read;
+    }
+
     /** The start of the first readable sector after the one with the byte {@code unreadable}; at most {@code end}. */
     public static long nextReadable(DiskFile file, long unreadable, long end) throws IOException {
         long sectorBytes = file.sectorBytes();

@@ -125,7 +125,7 @@ public final class CutRecords {
         for (String name : namesIn(disk, from)) {
             Path target = to.resolve(name);
             try (DiskFile source = disk.open(from.resolve(name), Disk.Mode.READ)) {
-                copyTo(target, disk, source);
+                copyTo(target, disk, from, source);
             } catch (NoSuchFileException expired) {
                 LOG.debug("{} was deleted while its log moved", name);
             } catch (IOException unreadable) {
@@ -134,18 +134,18 @@ public final class CutRecords {
         }
     }
 
-    private static void copyTo(Path target, Disk disk, DiskFile source) throws IOException {
+    private static void copyTo(Path target, Disk disk, Path from, DiskFile source) throws IOException {
         long bytes = source.size();
         try {
-            copy(disk, target, bytes, (position, block) -> readFrom(source, position, block));
+            copy(disk, target, bytes, (position, block) -> readFrom(disk, from, source, position, block));
         } catch (IOException refused) {
             throw StorageFailure.of(target.toAbsolutePath().getParent().getParent(), "copying " + target, refused);
         }
     }
 
-    private static int readFrom(DiskFile source, long position, ByteBuffer block) {
+    private static int readFrom(Disk disk, Path from, DiskFile source, long position, ByteBuffer block) {
         try {
-            return Sectors.readAround(source, position, block);
+            return Sectors.readToReplace(disk, from, source, position, block);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

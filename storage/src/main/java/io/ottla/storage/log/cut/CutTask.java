@@ -88,7 +88,8 @@ public record CutTask(
                         disk,
                         copyOf(piece),
                         piece.sizeBytes() - piece.position(),
-                        (position, block) -> Sectors.readAround(segment, piece.position() + position, block));
+                        (position, block) ->
+                                Sectors.readToReplace(disk, folder, segment, piece.position() + position, block));
             }
         }
     }
