@@ -5,7 +5,7 @@ import java.util.Set;
 /**
  * The settings that decide, together with the ACLs, what a client may do.
  *
- * @param superUsers the principals that may do everything, such as {@code User:admin}
+ * @param superUsers the principals that may do everything, such as {@code User:admin} or {@code Group:admins}
  * @param allowWithoutAcl {@code allow.everyone.if.no.acl.found}: everybody may do everything with a resource that no
  *     ACL matches
  */
@@ -15,8 +15,13 @@ public record AccessPolicy(Set<String> superUsers, boolean allowWithoutAcl) {
         superUsers = Set.copyOf(superUsers);
     }
 
+    public boolean isSuperUser(Asker asker) {
+        return superUsers.contains(asker.principal())
+                || (!asker.groups().isEmpty() && superUsers.stream().anyMatch(asker.groups()::include));
+    }
+
     public Ruling ruling(AclBook acls, Asker asker, Operation operation, ResourceKind kind, String name) {
-        if (superUsers.contains(asker.principal())) {
+        if (isSuperUser(asker)) {
             return Ruling.SUPER_USER;
         }
         Ruling ruling = acls.ruling(asker, operation, kind, name);

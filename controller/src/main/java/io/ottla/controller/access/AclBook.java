@@ -2,7 +2,6 @@ package io.ottla.controller.access;
 
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -13,12 +12,12 @@ import org.pcollections.TreePMap;
 /**
  * All ACLs of a cluster. Checks and changes are fast, even with many ACLs. Immutable.
  *
- * <p>A check looks up the ACLs whose principal is the client or {@code User:*}, and whose host is {@code *}, the
- * client's address with or without its zone, or a range that contains this address.
+ * <p>A check looks up the ACLs whose principal is the client, one of its groups or {@code User:*}, and whose host is
+ * {@code *}, the client's address with or without its zone, or a range that contains this address.
  */
 public final class AclBook {
-    public static final AclBook EMPTY =
-            new AclBook(TreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), RangeIndex.EMPTY);
+    public static final AclBook EMPTY = new AclBook(
+            TreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), RangeIndex.EMPTY);
 
     private static final String EVERYBODY = "User:*";
 
@@ -31,6 +30,9 @@ public final class AclBook {
      */
     private final HashPMap<Byte, Patterns<Integer>> countsByKind;
 
+    /** The number of ACLs of each principal that is a group. */
+    private final HashPMap<String, Integer> countsByGroup;
+
     private final RangeIndex ranges;
 
     private record Subject(byte kind, String principal, String host) {}
@@ -39,10 +41,12 @@ public final class AclBook {
             TreePMap<Uuid, Acl> byId,
             HashPMap<Subject, Patterns<Grants>> bySubject,
             HashPMap<Byte, Patterns<Integer>> countsByKind,
+            HashPMap<String, Integer> countsByGroup,
             RangeIndex ranges) {
         this.byId = byId;
         this.bySubject = bySubject;
         this.countsByKind = countsByKind;
+        this.countsByGroup = countsByGroup;
         this.ranges = ranges;
     }
 
@@ -84,7 +88,16 @@ public final class AclBook {
                 countsByKind.plus(
                         acl.resourceType(),
                         counts.with(acl.isPrefixed(), acl.resourceName(), count == 0 ? null : count)),
+                countsByGroupWith(acl.principal(), more),
                 ranges.with(acl, more));
+    }
+
+    private HashPMap<String, Integer> countsByGroupWith(String principal, int more) {
+        if (!principal.startsWith(UserGroups.PREFIX)) {
+            return countsByGroup;
+        }
+        int count = countsByGroup.getOrDefault(principal, 0) + more;
+        return count == 0 ? countsByGroup.minus(principal) : countsByGroup.plus(principal, count);
     }
 
     /** Tells if an ACL is there already, under any id. */
@@ -121,28 +134,26 @@ public final class AclBook {
     }
 
     private Subject[] subjects(Asker asker, ResourceKind kind) {
-        Subject[] usual = {
-            new Subject(kind.code(), asker.principal(), asker.address()),
-            new Subject(kind.code(), asker.principal(), Acl.WILDCARD),
-            new Subject(kind.code(), EVERYBODY, asker.address()),
-            new Subject(kind.code(), EVERYBODY, Acl.WILDCARD)
-        };
+        List<String> groups = asker.groups().namedIn(countsByGroup);
         Optional<String> withoutZone = asker.addressWithoutZone();
-        if (ranges.isEmpty() && withoutZone.isEmpty()) {
-            return usual;
+        if (ranges.isEmpty() && withoutZone.isEmpty() && groups.isEmpty()) {
+            return new Subject[] {
+                new Subject(kind.code(), asker.principal(), asker.address()),
+                new Subject(kind.code(), asker.principal(), Acl.WILDCARD),
+                new Subject(kind.code(), EVERYBODY, asker.address()),
+                new Subject(kind.code(), EVERYBODY, Acl.WILDCARD)
+            };
         }
-        List<Subject> subjects = new ArrayList<>(Arrays.asList(usual));
-        withoutZone.ifPresent(address -> {
-            subjects.add(new Subject(kind.code(), asker.principal(), address));
-            subjects.add(new Subject(kind.code(), EVERYBODY, address));
-        });
-        asker.addresses().ifPresent(addresses -> {
-            for (String principal : List.of(asker.principal(), EVERYBODY)) {
-                for (String host : ranges.hostsContaining(principal, addresses)) {
-                    subjects.add(new Subject(kind.code(), principal, host));
-                }
-            }
-        });
+        List<String> principals = new ArrayList<>(List.of(asker.principal(), EVERYBODY));
+        principals.addAll(groups);
+        Optional<AddressRange> addresses = ranges.isEmpty() ? Optional.empty() : asker.addresses();
+        List<Subject> subjects = new ArrayList<>();
+        for (String principal : principals) {
+            List<String> hosts = new ArrayList<>(List.of(asker.address(), Acl.WILDCARD));
+            withoutZone.ifPresent(hosts::add);
+            addresses.ifPresent(own -> hosts.addAll(ranges.hostsContaining(principal, own)));
+            hosts.forEach(host -> subjects.add(new Subject(kind.code(), principal, host)));
+        }
         return subjects.toArray(Subject[]::new);
     }
 

@@ -6,7 +6,7 @@ import java.util.Set;
 public record Standing(Asker asker, boolean isSuperUser, boolean allowWithoutAcl) {
 
     public static Standing of(Asker asker, AccessPolicy policy) {
-        return new Standing(asker, policy.superUsers().contains(asker.principal()), policy.allowWithoutAcl());
+        return new Standing(asker, policy.isSuperUser(asker), policy.allowWithoutAcl());
     }
 
     public boolean mayChangeAcls(AclBook acls) {

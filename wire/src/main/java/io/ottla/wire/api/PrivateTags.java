@@ -14,6 +14,7 @@ import io.ottla.wire.message.DescribeProducersRequest;
 import io.ottla.wire.message.DescribeProducersResponse;
 import io.ottla.wire.message.DescribeQuorumRequest;
 import io.ottla.wire.message.DescribeQuorumResponse;
+import io.ottla.wire.message.EnvelopeRequest;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.ListTransactionsRequest;
@@ -22,6 +23,7 @@ import io.ottla.wire.message.OffsetFetchRequest;
 import io.ottla.wire.message.OffsetFetchResponse;
 import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ReadShareGroupStateResponse;
+import io.ottla.wire.message.SaslAuthenticateRequest;
 import io.ottla.wire.message.VoteRequest;
 import io.ottla.wire.message.WriteShareGroupStateRequest;
 import io.ottla.wire.record.metadata.PartitionChangeRecord;
@@ -114,6 +116,10 @@ public final class PrivateTags {
     @CarriedBy({DescribeProducersRequest.class, DescribeProducersResponse.PartitionResponse.class})
     public static final int CLIENT_TRAFFIC = 15_000;
 
+    /** Names the groups in the token of a client whose request is forwarded. */
+    @CarriedBy(EnvelopeRequest.class)
+    public static final int USER_GROUPS = 15_000;
+
     /** Marks the fetch of a damaged replica, which needs a right to the cluster and none to the topic. */
     @CarriedBy(FetchRequest.class)
     public static final int REPAIR = 15_000;
@@ -148,6 +154,10 @@ public final class PrivateTags {
     /** Appends the batches of a backup at their own offsets. */
     @CarriedBy(ProduceRequest.PartitionProduceData.class)
     public static final int RESTORED_RANGE = 15_000;
+
+    /** Hands the certificates of a console's user to a broker. */
+    @CarriedBy(SaslAuthenticateRequest.class)
+    public static final int HANDOVER = 15_000;
 
     /** Holds the log epoch of a share group's state, or the kind of a write. */
     @CarriedBy({

@@ -6,10 +6,8 @@ import io.ottla.broker.net.Login;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsSettings;
-import io.ottla.broker.net.tls.TlsSettings.ClientAuth;
 import io.ottla.broker.sasl.OwnLogins;
 import io.ottla.broker.security.sasl.SaslLogins;
-import io.ottla.broker.security.sasl.SaslMechanism;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.image.SecurityImage;
@@ -129,17 +127,19 @@ public record NetworkSettings(
     }
 
     /**
-     * The listener that the console uses. The console takes on its TLS and its logins. So this is the strictest one
-     * that the console can use, and never bypasses a login.
+     * The listener that the console uses. The console takes on its TLS and its logins. Unless the settings name a
+     * listener, this is the strictest one that the console can use.
      *
      * @param given the keys that were set explicitly, with the console's address
      * @throws SettingsException if the console can use no listener
      */
     Listener consoleSource(Map<String, String> given) {
-        if (listeners.stream().allMatch(one -> one.securityProtocol() == SecurityProtocol.PLAINTEXT)) {
-            return listener(interBrokerListenerName).orElseThrow();
-        }
-        return strictest(listeners, OttlaKeys.CONSOLE_LISTENER, "the console", "browsers", given);
+        boolean arePlain = listeners.stream().allMatch(one -> one.securityProtocol() == SecurityProtocol.PLAINTEXT);
+        return PortSource.CONSOLE
+                .chosen(listeners, given)
+                .orElseGet(() -> arePlain
+                        ? listener(interBrokerListenerName).orElseThrow()
+                        : PortSource.CONSOLE.strictest(listeners, interBrokerListenerName, given));
     }
 
     /**
@@ -153,12 +153,10 @@ public record NetworkSettings(
         boolean isApart =
                 ofClients.stream().anyMatch(one -> one.securityProtocol().encrypted())
                         && listener(interBrokerListenerName).orElseThrow().securityProtocol() == SecurityProtocol.SSL;
-        return strictest(
-                isApart ? ofClients : listeners,
-                OttlaKeys.SCHEMAS_LISTENER,
-                "the schema registry",
-                "its clients",
-                given);
+        return PortSource.REGISTRY
+                .chosen(listeners, given)
+                .orElseGet(() ->
+                        PortSource.REGISTRY.strictest(isApart ? ofClients : listeners, interBrokerListenerName, given));
     }
 
     /** The names, in lower case, that lead to this node and to one of its HTTP servers. */
@@ -169,63 +167,6 @@ public record NetworkSettings(
                                 .map(one -> one.advertised().map(Endpoint::host).orElse(one.host())))
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .collect(Collectors.toUnmodifiableSet());
-    }
-
-    private Listener strictest(
-            List<Listener> among, String key, String server, String clients, Map<String, String> given) {
-        List<Listener> strictestFirst = Stream.of(
-                        SecurityProtocol.SASL_SSL,
-                        SecurityProtocol.SASL_PLAINTEXT,
-                        SecurityProtocol.SSL,
-                        SecurityProtocol.PLAINTEXT)
-                .flatMap(protocol -> among.stream().filter(one -> one.securityProtocol() == protocol))
-                .toList();
-        boolean hasUsers = strictestFirst.stream()
-                .anyMatch(one -> one.securityProtocol().authenticated() || needsCertificate(one, given));
-        List<Listener> usable = strictestFirst.stream()
-                .filter(one -> obstacle(one, server, clients, given).isEmpty())
-                .filter(one -> one.securityProtocol().authenticated() == hasUsers)
-                .toList();
-        if (usable.isEmpty()) {
-            throw SettingsException.wrong(
-                    key,
-                    given.get(key),
-                    "nothing while "
-                            + strictestFirst.stream()
-                                    .flatMap(one -> obstacle(one, server, clients, given).stream())
-                                    .findFirst()
-                                    .orElseThrow());
-        }
-        Listener strictest = usable.getFirst();
-        // Other brokers may have users of their own at the inter-broker listener.
-        return usable.stream()
-                .filter(one -> one.securityProtocol() == strictest.securityProtocol())
-                .filter(one -> !one.name().equals(interBrokerListenerName))
-                .findFirst()
-                .orElse(strictest);
-    }
-
-    /** The reason why an HTTP server cannot use a listener; empty if it can. */
-    private static Optional<String> obstacle(
-            Listener listener, String server, String clients, Map<String, String> given) {
-        if (listener.security() instanceof Security.Sasl sasl
-                && sasl.logins().mechanisms().stream().noneMatch(SaslMechanism::hasPasswords)) {
-            String mechanisms = sasl.logins().mechanisms().stream()
-                    .map(SaslMechanism::saslName)
-                    .collect(Collectors.joining(" and "));
-            return Optional.of("listener " + listener.name() + " has only logins by " + mechanisms + ", since " + server
-                    + " needs SCRAM or PLAIN");
-        }
-        return needsCertificate(listener, given)
-                ? Optional.of("listener " + listener.name() + " has ssl.client.auth=required, since " + server
-                        + " cannot ask " + clients + " for certificates")
-                : Optional.empty();
-    }
-
-    private static boolean needsCertificate(Listener listener, Map<String, String> given) {
-        SecurityProtocol protocol = listener.securityProtocol();
-        return protocol.encrypted()
-                && TlsReader.read(listener.name(), protocol, given).clientAuth() == ClientAuth.REQUIRED;
     }
 
     private List<ListenAddress> addresses(

@@ -33,6 +33,12 @@ final class OttlaKeys {
     /** The address that serves the schema registry; none unless it is set. */
     static final String SCHEMAS_LISTENER = "ottla.schemas.listener";
 
+    /** The listener whose TLS and logins the console takes on; the strictest unless it is set. */
+    static final String CONSOLE_LOGINS_LISTENER = "ottla.console.logins.listener";
+
+    /** The same for the schema registry. */
+    static final String SCHEMAS_LOGINS_LISTENER = "ottla.schemas.logins.listener";
+
     /** Whether a port that has closed counts as the end of its node. */
     static final String PORT_WATCH_ENABLE = "ottla.port.watch.enable";
 
@@ -89,6 +95,9 @@ final class OttlaKeys {
             Writes.KEY,
             KnownHosts.KEY,
             SaslSettingsReader.SCRAM_DISCONNECT,
+            SaslSettingsReader.GROUPS_CLAIM,
+            CONSOLE_LOGINS_LISTENER,
+            SCHEMAS_LOGINS_LISTENER,
             RaftTimeouts.FOUNDING_KEY,
             PORT_WATCH_ENABLE,
             BALANCE_BYTES_PER_SECOND,

@@ -1,6 +1,7 @@
 package io.ottla.broker.config;
 
 import io.ottla.broker.security.sasl.LoginClasses;
+import io.ottla.broker.security.sasl.SaslSettingsReader;
 import io.ottla.controller.access.AccessKeys;
 import java.util.List;
 import java.util.Locale;
@@ -264,7 +265,11 @@ final class ProtectingKeys {
             // Plug-ins have their own forms of names.
             return;
         }
+        // A controller gets the groups from the brokers.
+        boolean mayHaveGroups = keys.get("process.roles").strip().equals("controller")
+                || keys.values().keySet().stream().anyMatch(key -> key.endsWith(SaslSettingsReader.GROUPS_CLAIM));
         users.stream()
+                .filter(user -> !(mayHaveGroups && user.matches("Group:(?!\\*$|.*[,\\s](User|Group):)[^\\s\"'].*")))
                 .sorted()
                 .flatMap(user -> adviceFor(user).stream()
                         .map(advice -> SUPER_USERS + " has \"" + user + "\", which matches nobody; write " + advice))

@@ -18,6 +18,7 @@ import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.broker.peer.FetchMemory;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.PeerSettings;
+import io.ottla.broker.security.sasl.LoginTrial;
 import io.ottla.broker.security.sasl.SaslLogins;
 import io.ottla.broker.shard.Shards;
 import io.ottla.controller.Controller;
@@ -139,6 +140,16 @@ final class NetworkWiring implements BrokerPart {
     /** Called after {@link #serve}. */
     Authorizer authorizer() {
         return authorizer;
+    }
+
+    /** Lets an HTTP port try logins at the listener with this name, which has SASL. */
+    LoginTrial loginTrial(String name) {
+        var logins = (SaslLogins) wanted.stream()
+                .filter(listener -> listener.name().equals(name))
+                .findFirst()
+                .flatMap(ListenAddress::logins)
+                .orElseThrow();
+        return logins.trialWith(plugins.isPresent() ? plugins.get().mechanismsOf(name) : Map.of());
     }
 
     Server server() {

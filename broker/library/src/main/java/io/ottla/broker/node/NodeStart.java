@@ -83,6 +83,7 @@ public final class NodeStart {
 
     /** Empty until the data folders are open, and if the node is no broker. */
     private Optional<BrokerRole> broker = Optional.empty();
+    private Optional<PortSecurity> consoleSecurity = Optional.empty();
 
     /** Empty if the settings name no plug-in. */
     private Optional<PluginWiring> plugins = Optional.empty();
@@ -183,7 +184,7 @@ public final class NodeStart {
             node.progress().complete();
         }
         metadataDisk.beginFilling();
-        Optional<String> registryUrl = serveRegistry(registry, controller);
+        Optional<String> registryUrl = serveRegistry(registry);
         if (scraped.isPresent()) {
             serve(scraped.get(), dirs.metadataDir());
         }
@@ -271,13 +272,14 @@ public final class NodeStart {
             return Optional.empty();
         }
         Endpoint wanted = settings.consoleListener().get();
-        Listener source = settings.consoleSource();
+        PortSecurity security = PortSecurity.ofConsole(node, tls);
+        consoleSecurity = Optional.of(security);
         ConsoleEndpoint opened = ConsoleEndpoint.open(
                 new InetSocketAddress(wanted.host(), wanted.port()),
                 HostNames.of(settings, wanted),
                 node.clockMs(),
-                tls.isPresent() ? tls.get().of(source.name()) : Optional.empty(),
-                source.security() instanceof Security.Sasl sasl ? Optional.of(sasl.logins()) : Optional.empty());
+                security.tls(),
+                security.hasLogins());
         node.parts().add("The console", opened::close);
         opened.noteRefusalsIn(node.refusals());
         return Optional.of(opened);
@@ -288,9 +290,9 @@ public final class NodeStart {
     }
 
     /** Comes before the node is ready. It does not wait for the topic of schemas, which may have no leader. */
-    private Optional<String> serveRegistry(Optional<RegistryListener> registry, Controller controller) {
+    private Optional<String> serveRegistry(Optional<RegistryListener> registry) {
         return registry.isPresent()
-                ? Optional.of(registry.get().serve(broker.orElseThrow(), controller))
+                ? Optional.of(registry.get().serve(broker.orElseThrow()))
                 : Optional.empty();
     }
 
@@ -303,7 +305,11 @@ public final class NodeStart {
         console.serve(
                 node.id(),
                 broker.network().ownAddress(settings.consoleSource().name()),
-                () -> controller.image().security(),
+                consoleSecurity
+                        .orElseThrow()
+                        .logins(broker.network())
+                        .map(logins -> new ConsoleEndpoint.Logins(
+                                logins, () -> controller.image().security())),
                 new OwnFacts(
                         node.metrics(),
                         broker.findings(),

@@ -116,9 +116,13 @@ final class PluginWiring {
                         address.isForBrokers(),
                         address.tls(),
                         address.logins()
-                                .map(own ->
-                                        ((SaslLogins) own).with(mechanisms.getOrDefault(address.name(), Map.of())))))
+                                .map(own -> ((SaslLogins) own).with(mechanismsOf(address.name())))))
                 .toList();
+    }
+
+    /** The mechanisms of a listener whose logins a plug-in checks. */
+    Map<SaslMechanism, PluginMechanism> mechanismsOf(String listener) {
+        return mechanisms.getOrDefault(listener, Map.of());
     }
 
     /** Starts the authorizer, and returns the controller that obeys the policies. */

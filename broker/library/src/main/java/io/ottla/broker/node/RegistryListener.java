@@ -3,24 +3,18 @@ package io.ottla.broker.node;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.HostNames;
 import io.ottla.broker.config.Listener;
-import io.ottla.broker.config.Security;
 import io.ottla.broker.net.BindFailure;
-import io.ottla.broker.net.tls.TlsEndpoint;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.observe.console.schema.OwnRegistry;
 import io.ottla.broker.observe.registry.Gate;
 import io.ottla.broker.observe.registry.RegistryEndpoint;
-import io.ottla.broker.observe.web.secure.PasswordLogins;
-import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.schemas.SchemaService;
-import io.ottla.controller.Controller;
 import io.ottla.schemas.format.Format;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,8 +24,7 @@ final class RegistryListener {
 
     private final Node node;
     private final Endpoint wanted;
-    private final Listener source;
-    private final Optional<TlsEndpoint> certified;
+    private final PortSecurity security;
     private final Optional<TlsSockets> tls;
     private final RegistryEndpoint endpoint;
 
@@ -39,9 +32,8 @@ final class RegistryListener {
     RegistryListener(Node node, Optional<TlsEndpoints> endpoints) throws IOException {
         this.node = node;
         this.wanted = node.settings().schemasListener().orElseThrow();
-        this.source = node.settings().schemasSource();
-        this.certified = endpoints.flatMap(all -> all.of(source.name()));
-        this.tls = certified.map(TlsSockets::new);
+        this.security = PortSecurity.ofRegistry(node, endpoints);
+        this.tls = security.tls();
         List<Format> unused = SchemaStart.formats();
         try {
             this.endpoint = new RegistryEndpoint(
@@ -71,21 +63,18 @@ final class RegistryListener {
     }
 
     /** Returns the registry's URL. */
-    String serve(BrokerRole broker, Controller controller) {
-        Optional<PasswordLogins> logins = source.security() instanceof Security.Sasl sasl
-                ? Optional.of(new PasswordLogins(
-                        sasl.logins(), () -> controller.image().security()))
-                : Optional.empty();
+    String serve(BrokerRole broker) {
+        Listener source = security.source();
         NetworkWiring network = broker.network();
-        var home = new ClusterClient.Home(node.id(), network.ownAddress(source.name()), new LongAdder(), tls);
         endpoint.serve(
                 broker.schemas().service(),
-                new Gate(source.name(), home, logins, network.authorizer(), node.clockMs()));
+                new Gate(source.name(), security.logins(network), network.authorizer(), node.clockMs()));
         InetSocketAddress bound = endpoint.address();
-        if (logins.isPresent() && tls.isEmpty() && !bound.getAddress().isLoopbackAddress()) {
-            LOG.warn("Clients send passwords to the schema registry in the clear. Use a listener with SASL_SSL");
+        if (security.hasLogins() && tls.isEmpty() && !bound.getAddress().isLoopbackAddress()) {
+            LOG.warn("Clients send passwords to the schema registry in the clear, and tokens too. Use a listener with"
+                    + " SASL_SSL");
         }
-        String url = (tls.isPresent() ? "https://" : "http://") + WebAddress.of(wanted, bound, source, certified);
+        String url = (tls.isPresent() ? "https://" : "http://") + WebAddress.of(wanted, bound, source, security.certified());
         LOG.info("The schema registry is at {}", url);
         return url;
     }

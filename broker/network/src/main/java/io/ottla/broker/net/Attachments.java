@@ -58,6 +58,11 @@ public final class Attachments {
         return value;
     }
 
+    /** Sets or replaces the value of this type. */
+    public <T> void put(Class<T> type, T value) {
+        byType.put(type, value);
+    }
+
     public <T> Optional<T> find(Class<T> type) {
         return Optional.ofNullable(type.cast(byType.get(type)));
     }

@@ -61,10 +61,12 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
         Optional<Session> session = tls.sessionOf(encryption.session());
         if (session.isPresent()) {
             connection.begin(session.get());
+            if (!session.get().equals(Session.ANONYMOUS)) {
+                connection.info().attachments().put(CertificateHandover.class, new CertificateHandover(tls, connection));
+            }
         } else {
             isOver = true;
-            connection.refuseStranger(
-                    Cause.CLIENT_CERTIFICATE, "no rule of ssl.principal.mapping.rules fits its certificate");
+            connection.refuseStranger(Cause.CLIENT_CERTIFICATE, CertificateHandover.NO_RULE);
             connection.closeNow();
         }
     }

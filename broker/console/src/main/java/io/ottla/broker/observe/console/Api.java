@@ -368,7 +368,7 @@ final class Api {
      * @throws Refusal with Kafka's reason, if the user lacks a right
      */
     private void checkSight(boolean isSeen, Check check) throws IOException, Refusal {
-        if (!isSeen && home.login().isPresent()) {
+        if (!isSeen && home.visitor().isPresent()) {
             try (ClusterClient client = new ClusterClient(home)) {
                 check.with(client);
             }

@@ -272,7 +272,7 @@ final class Census implements AutoCloseable {
         if (reply.isForbidden()) {
             sight = new Snapshot.Sight(false, false, reply.reason());
         } else if (reply.isOk()) {
-            sight = client.home().login().isPresent() ? Snapshot.Sight.WHOLE_CLUSTER : Snapshot.Sight.ALL;
+            sight = client.home().visitor().isPresent() ? Snapshot.Sight.WHOLE_CLUSTER : Snapshot.Sight.ALL;
         }
     }
 

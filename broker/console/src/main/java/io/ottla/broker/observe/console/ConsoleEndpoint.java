@@ -5,7 +5,6 @@ import io.ottla.broker.net.http.HttpExchange;
 import io.ottla.broker.net.http.HttpPort;
 import io.ottla.broker.net.http.HttpRefusal;
 import io.ottla.broker.net.http.RefusalNotes;
-import io.ottla.broker.net.tls.TlsEndpoint;
 import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.console.request.Body;
@@ -15,10 +14,10 @@ import io.ottla.broker.observe.console.share.Copies;
 import io.ottla.broker.observe.web.Answers;
 import io.ottla.broker.observe.web.KnownHosts;
 import io.ottla.broker.observe.web.Startup;
+import io.ottla.broker.observe.web.secure.ListenerLogins;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.refusal.Refusals;
-import io.ottla.broker.security.sasl.SaslSettings;
 import io.ottla.controller.image.SecurityImage;
 import io.ottla.storage.budget.Sender;
 import io.ottla.storage.json.JsonObject;
@@ -67,7 +66,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private final Guard guard;
     private final LongSupplier clockMs;
     private final Optional<TlsSockets> tls;
-    private final Optional<SaslSettings> logins;
+    private final boolean hasLogins;
     private final Capacity capacity;
     private final LiveAnswers live;
 
@@ -87,6 +86,9 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private record Serving(
             ClusterClient.Home home, OwnFacts own, Writes writes, Optional<Entrance> entrance, Copies copies) {}
 
+    /** @param security returns the cluster's current users */
+    public record Logins(ListenerLogins ofListener, Supplier<SecurityImage> security) {}
+
     private record Answer(int status, String type, byte[] body) {
         static Answer json(int status, byte[] json) {
             return new Answer(status, "application/json", json);
@@ -101,15 +103,14 @@ public final class ConsoleEndpoint implements AutoCloseable {
             InetSocketAddress address,
             KnownHosts hosts,
             LongSupplier clockMs,
-            Optional<TlsEndpoint> tls,
-            Optional<SaslSettings> logins)
+            Optional<TlsSockets> tls,
+            boolean hasLogins)
             throws IOException {
         this.guard = new Guard(hosts);
         this.clockMs = clockMs;
-        this.logins = logins;
+        this.hasLogins = hasLogins;
         this.live = new LiveAnswers(clockMs);
-        // Classes for TLS are named only in this branch, so that they are not loaded without it.
-        this.tls = tls.isPresent() ? Optional.of(new TlsSockets(tls.get())) : Optional.empty();
+        this.tls = tls;
         this.server = HttpPort.bind(address, this.tls);
         this.capacity = Capacity.of(Runtime.getRuntime().maxMemory(), server.requestsMax());
     }
@@ -120,19 +121,19 @@ public final class ConsoleEndpoint implements AutoCloseable {
      * @param address port 0 for any free port
      * @param hosts the names by which browsers may reach the console
      * @param tls the encryption of the listener that the console uses; empty if it has none
-     * @param logins the logins of this listener; empty if it has none
+     * @param hasLogins whether this listener names its users
      * @throws IOException when the console cannot listen there
      */
     public static ConsoleEndpoint open(
             InetSocketAddress address,
             KnownHosts hosts,
             LongSupplier clockMs,
-            Optional<TlsEndpoint> tls,
-            Optional<SaslSettings> logins)
+            Optional<TlsSockets> tls,
+            boolean hasLogins)
             throws IOException {
         ConsoleEndpoint endpoint;
         try {
-            endpoint = new ConsoleEndpoint(address, hosts, clockMs, tls, logins);
+            endpoint = new ConsoleEndpoint(address, hosts, clockMs, tls, hasLogins);
         } catch (IOException e) {
             throw new IOException(
                     "the console cannot be served at " + address.getHostString() + ":" + address.getPort() + ": "
@@ -145,7 +146,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
 
     private void start() {
         server.start(this::handle);
-        if (logins.isPresent() && tls.isEmpty() && !address().getAddress().isLoopbackAddress()) {
+        if (hasLogins && tls.isEmpty() && !address().getAddress().isLoopbackAddress()) {
             LOG.warn("Browsers send passwords to the console in the clear. Use a listener with SASL_SSL, or let"
                     + " ottla.console.listener begin with localhost and reach it through a tunnel");
         }
@@ -165,13 +166,13 @@ public final class ConsoleEndpoint implements AutoCloseable {
      * Lets the console answer requests about the cluster. Called when the broker lets clients in.
      *
      * @param listener the local address of the listener that the console uses
-     * @param security returns the cluster's current users
+     * @param logins empty if this listener names no users
      * @param stateBytes the part of the node's budget for state that is in use
      */
     public void serve(
             int brokerId,
             InetSocketAddress listener,
-            Supplier<SecurityImage> security,
+            Optional<Logins> logins,
             OwnFacts own,
             Writes allowed,
             LongSupplier stateBytes) {
@@ -185,7 +186,8 @@ public final class ConsoleEndpoint implements AutoCloseable {
         }
         ClusterClient.Home known = new ClusterClient.Home(brokerId, listener, new LongAdder(), tls);
         Optional<Entrance> entrance =
-                logins.map(sasl -> new Entrance(sasl, security, known, this::newApi, server.requestsMax(), clockMs));
+                logins.map(taken -> new Entrance(
+                taken.ofListener(), taken.security(), known, this::newApi, server.requestsMax(), clockMs));
         entrance.ifPresent(made -> server.threads().execute(made::keepSweeping));
         serving.finish(new Serving(
                 known, own, allowed, entrance, new Copies(Runtime.getRuntime().maxMemory(), stateBytes)));
@@ -228,8 +230,8 @@ public final class ConsoleEndpoint implements AutoCloseable {
         if (now != null && now.own().registry().isPresent()) {
             exchange.setHeader("X-Ottla-Schemas", "true");
         }
-        if (answer.status() == Refusal.UNAUTHORIZED && exchange.header(PAGE_HEADER) == null) {
-            Answers.askForLogin(exchange);
+        if (answer.status() == Refusal.UNAUTHORIZED && exchange.header(PAGE_HEADER) == null && now != null) {
+            now.entrance().ifPresent(entrance -> entrance.askForLogin(exchange));
         }
         turn.send(exchange, answer.body().length, () -> pass(exchange, answer));
     }
@@ -280,7 +282,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
             Serving unused = serving();
             return new Answer(OK, "text/plain", new byte[0]);
         }
-        boolean needsLogin = logins.isPresent() && !PageFile.isPublic(path, exchange.header("Accept"));
+        boolean needsLogin = hasLogins && !PageFile.isPublic(path, exchange.header("Accept"));
         if (needsLogin && path.equals(Entrance.LOGIN) && exchange.method().equals("POST")) {
             return Answer.json(OK, entrance().logIn(exchange));
         }
@@ -333,7 +335,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
 
     /** The API for a request. It is created for the first one, so that its classes are loaded only then. */
     private Api api(HttpExchange exchange) throws Refusal, IOException {
-        if (logins.isPresent()) {
+        if (hasLogins) {
             return entrance().apiOf(exchange);
         }
         ClusterClient.Home known = serving().home();

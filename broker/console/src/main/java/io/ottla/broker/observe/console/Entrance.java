@@ -1,6 +1,7 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.net.http.HttpExchange;
+import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.net.share.Claim;
 import io.ottla.broker.observe.console.request.Fields;
 import io.ottla.broker.observe.console.request.Refusal;
@@ -8,12 +9,12 @@ import io.ottla.broker.observe.console.session.SessionCookie;
 import io.ottla.broker.observe.console.session.Sessions;
 import io.ottla.broker.observe.console.session.Sessions.Session;
 import io.ottla.broker.observe.console.share.Shares;
-import io.ottla.broker.observe.web.secure.PasswordLogins;
+import io.ottla.broker.observe.web.secure.ListenerLogins;
+import io.ottla.broker.observe.web.secure.Proof;
 import io.ottla.broker.observe.web.secure.Users;
-import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.ClusterClient;
-import io.ottla.broker.security.sasl.ClientLogin;
-import io.ottla.broker.security.sasl.SaslSettings;
+import io.ottla.broker.peer.client.RefusedLoginException;
+import io.ottla.broker.peer.client.Visitor;
 import io.ottla.controller.image.SecurityImage;
 import io.ottla.storage.budget.Sender;
 import io.ottla.storage.json.JsonObject;
@@ -28,8 +29,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Finds the user of a request to a console with logins: by the cookie of a session, or else by HTTP Basic. Either way,
- * the broker checks the password. Any thread may use this class.
+ * Finds the user of a request to a console with logins: by the cookie of a session, or else by its password, token
+ * or certificate. Either way, the listener checks the login. Any thread may use this class.
  */
 final class Entrance {
     static final String LOGIN = "/login";
@@ -54,6 +55,7 @@ final class Entrance {
      */
     private static final String PLACEHOLDER = basic("logged-out", "logged-out");
 
+    private final ListenerLogins logins;
     private final Users<Api> users;
     private final Sessions sessions;
 
@@ -65,18 +67,12 @@ final class Entrance {
 
     private final Shares checks = new Shares(CHECKS_MAX, CHECKS_MAX / 4, "turns to check passwords");
 
-    /** Logs in to the broker, and makes the APIs of users. */
+    /** Makes the APIs of users. */
     private record UserApis(ClusterClient.Home home, Function<ClusterClient.Home, Api> apis)
-            implements Users.Broker<Api> {
+            implements Users.Keeper<Api> {
         @Override
-        public void check(ClientLogin login) throws IOException {
-            BrokerConnection.toHome(home.as(login), ClusterClient.ANSWER_TIMEOUT_MS)
-                    .close();
-        }
-
-        @Override
-        public Api create(ClientLogin login) {
-            return apis.apply(home.as(login));
+        public Api create(Visitor visitor) {
+            return apis.apply(home.as(visitor));
         }
 
         @Override
@@ -87,7 +83,7 @@ final class Entrance {
 
     @FunctionalInterface
     private interface Check {
-        Optional<Api> run() throws IOException, Users.TooManyUsersException;
+        Api run() throws IOException, Users.TooManyUsersException;
     }
 
     /**
@@ -95,14 +91,15 @@ final class Entrance {
      * @param requestsMax the port's limit
      */
     Entrance(
-            SaslSettings logins,
+            ListenerLogins logins,
             Supplier<SecurityImage> security,
             ClusterClient.Home home,
             Function<ClusterClient.Home, Api> apis,
             int requestsMax,
             LongSupplier clockMs) {
         this.strangers = new Shares(requestsMax / 4, requestsMax / 16, "places for logins");
-        this.users = new Users<>(new PasswordLogins(logins, security), new UserApis(home, apis), clockMs, USERS_MAX);
+        this.logins = logins;
+        this.users = new Users<>(logins, new UserApis(home, apis), clockMs, USERS_MAX);
         this.sessions = new Sessions(security, clockMs);
     }
 
@@ -110,54 +107,64 @@ final class Entrance {
         return "Basic " + Base64.getEncoder().encodeToString((name + ":" + password).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns the user of a request. Only a password that is new to the console is checked here. */
+    /** Returns the user of a request. Only a proof that is new to the console is checked here. */
     Sender userOf(HttpExchange exchange) throws Refusal, IOException {
-        Optional<Session> session = sessionOf(exchange);
-        String authorization = exchange.header("Authorization");
-        Optional<String> name = session.map(Session::user).or(() -> users.nameIfKnown(authorization));
-        if (name.isEmpty()) {
-            checkStranger(exchange, () -> users.find(authorization));
-            name = users.nameIfKnown(authorization);
-        }
-        return Sender.ofUser("User:" + name.orElseThrow(Refusal::wrongLogin));
-    }
-
-    /** Checks the password again if that is due. */
-    Api apiOf(HttpExchange exchange) throws Refusal, IOException {
-        Optional<Session> session = sessionOf(exchange);
-        String authorization = session.map(Session::authorization).orElse(exchange.header("Authorization"));
-        Optional<Api> api = run(() -> users.find(authorization));
-        if (api.isEmpty()) {
-            session.ifPresent(sessions::end);
-        }
-        return api.orElseThrow(Refusal::wrongLogin);
-    }
-
-    /**
-     * Returns empty for a request with HTTP Basic alone. The session comes first, since a proxy may send a login of its
-     * own in that way.
-     */
-    private Optional<Session> sessionOf(HttpExchange exchange) throws Refusal {
         Optional<Session> session = sessionsOf(exchange).stream().findFirst();
-        if (session.isEmpty() && !hasBasic(exchange)) {
-            throw new Refusal(Refusal.UNAUTHORIZED, "log in with the name and password of a user of the brokers");
+        if (session.isPresent()) {
+            return Sender.ofUser("User:" + session.get().user());
         }
-        return session;
+        Proof proof = proofOf(exchange, session);
+        if (users.visitorIfKnown(proof).isEmpty()) {
+            checkStranger(exchange, proof, () -> users.find(proof, exchange.remoteAddress()));
+        }
+        Principal user = users.visitorIfKnown(proof)
+                .orElseThrow(() -> Refusal.unavailable("the console has just forgotten this login: try again"))
+                .principal();
+        return user.equals(Principal.ANONYMOUS) ? Browser.address(exchange) : Sender.ofUser(user.toString());
     }
 
-    private void checkStranger(HttpExchange exchange, Check check) throws Refusal, IOException {
+    /** Checks the proof again if that is due. */
+    Api apiOf(HttpExchange exchange) throws Refusal, IOException {
+        Optional<Session> session = sessionsOf(exchange).stream().findFirst();
+        Proof proof = proofOf(exchange, session);
+        try {
+            return run(proof, () -> users.find(proof, exchange.remoteAddress()));
+        } catch (Refusal refusal) {
+            if (refusal.status() == Refusal.UNAUTHORIZED) {
+                session.ifPresent(sessions::end);
+            }
+            throw refusal;
+        }
+    }
+
+    /** The session comes first, since a proxy may send a login of its own by HTTP Basic. */
+    private Proof proofOf(HttpExchange exchange, Optional<Session> session) throws Refusal {
+        Optional<Proof> shown = logins.takesCertificates() || hasBasic(exchange) ? logins.proofOf(exchange) : Optional.empty();
+        return session.flatMap(open -> Proof.inHeader(open.authorization()))
+                .or(() -> shown)
+                .orElseThrow(() -> new Refusal(Refusal.UNAUTHORIZED, "log in with " + logins.wanted()));
+    }
+
+    /** Adds the challenge to a response with status 401. */
+    void askForLogin(HttpExchange exchange) {
+        logins.askForLogin(exchange);
+    }
+
+    private void checkStranger(HttpExchange exchange, Proof proof, Check check) throws Refusal, IOException {
         Sender address = Browser.address(exchange);
         try (Claim place = strangers.take(address, 1);
                 Claim turn = checks.await(address, 1, Turn.PATIENCE_MS)) {
-            if (run(check).isEmpty()) {
-                throw Refusal.wrongLogin();
-            }
+            Api unused = run(proof, check);
         }
     }
 
-    private static Optional<Api> run(Check check) throws Refusal, IOException {
+    private Api run(Proof proof, Check check) throws Refusal, IOException {
         try {
             return check.run();
+        } catch (RefusedLoginException e) {
+            throw proof instanceof Proof.Password && logins.takesPasswords()
+                    ? Refusal.wrongLogin()
+                    : new Refusal(Refusal.UNAUTHORIZED, e.getMessage());
         } catch (Users.TooManyUsersException e) {
             throw Refusal.unavailable(
                     "too many others use the console, whose limit is " + USERS_MAX + " users: try again");
@@ -174,7 +181,8 @@ final class Entrance {
             throw Refusal.wrongLogin();
         }
         Session session = sessions.prepare(name, basic(name, form.text("password")));
-        checkStranger(exchange, () -> users.logIn(session.authorization()));
+        Proof proof = Proof.inHeader(session.authorization()).orElseThrow(Refusal::wrongLogin);
+        checkStranger(exchange, proof, () -> users.logIn(proof, exchange.remoteAddress()));
         sessionsOf(exchange).forEach(sessions::end);
         sessions.begin(session);
         exchange.setHeader("Set-Cookie", cookieFor(exchange).with(session.token()));

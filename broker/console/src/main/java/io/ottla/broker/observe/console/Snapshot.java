@@ -63,7 +63,7 @@ record Snapshot(
         static final Sight UNKNOWN = new Sight(false, false, "the broker has not said yet if you may see it");
 
         static Sight atFirst(ClusterClient.Home home) {
-            return home.login().isPresent() ? UNKNOWN : ALL;
+            return home.visitor().isPresent() ? UNKNOWN : ALL;
         }
 
         boolean hasCluster() {

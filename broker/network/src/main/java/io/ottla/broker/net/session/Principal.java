@@ -1,5 +1,6 @@
 package io.ottla.broker.net.session;
 
+import io.ottla.controller.access.UserGroups;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -8,8 +9,10 @@ import java.util.Optional;
  *
  * @param byToken whether the client has logged in with a delegation token of this user (KIP-48)
  * @param origin the principal builder that has made this principal, if any. It does not count for {@link #equals}
+ * @param groups the groups in the client's OAuth token. They do not count for {@link #equals} either, since a user owns
+ *     the same quotas and delegation tokens whatever its groups
  */
-public record Principal(String type, String name, boolean byToken, Optional<Origin> origin) {
+public record Principal(String type, String name, boolean byToken, Optional<Origin> origin, UserGroups groups) {
     /** The identity of clients with neither a login nor a certificate. */
     public static final Principal ANONYMOUS = new Principal("User", "ANONYMOUS");
 
@@ -22,6 +25,10 @@ public record Principal(String type, String name, boolean byToken, Optional<Orig
 
         /** Decodes another principal; empty if the builder cannot. */
         Optional<Principal> read(ByteBuffer bytes);
+    }
+
+    public Principal(String type, String name, boolean byToken, Optional<Origin> origin) {
+        this(type, name, byToken, origin, UserGroups.NONE);
     }
 
     public Principal(String type, String name, boolean byToken) {
@@ -38,6 +45,16 @@ public record Principal(String type, String name, boolean byToken, Optional<Orig
         return colon < 0
                 ? new Principal(USER, text)
                 : new Principal(text.substring(0, colon), text.substring(colon + 1));
+    }
+
+    /** The same client, as a member of these groups. */
+    public Principal in(UserGroups others) {
+        return new Principal(type, name, byToken, origin, others);
+    }
+
+    /** True if both the name and the groups are the same. */
+    public boolean hasSameRightsAs(Principal other) {
+        return equals(other) && groups.equals(other.groups);
     }
 
     public boolean isUser() {

@@ -176,6 +176,13 @@ final class TlsContext {
         return keyless;
     }
 
+    /** Has the same protocols and keys as this context. {@code trust} decides which certificates are accepted. */
+    SSLContext withKeys(TrustManager... trust) throws GeneralSecurityException {
+        SSLContext other = create(settings.algorithms());
+        other.init(keyManagers, trust, null);
+        return other;
+    }
+
     private void restrict(SSLEngine engine) {
         if (!settings.algorithms().enabledProtocols().isEmpty()) {
             engine.setEnabledProtocols(settings.algorithms().enabledProtocols().toArray(new String[0]));
@@ -237,9 +244,13 @@ final class TlsContext {
 
     /** Checks that nodes with the same trust store accept this node as a client. Called only if it has a certificate. */
     void checkTrustedAsClient() throws CertificateException {
+        checkTrustedAsClient(ownChains().getFirst());
+    }
+
+    void checkTrustedAsClient(X509Certificate... chain) throws CertificateException {
         for (TrustManager judge : judges) {
             if (judge instanceof X509TrustManager certificates) {
-                certificates.checkClientTrusted(ownChains().getFirst(), ANY_KEY);
+                certificates.checkClientTrusted(chain, ANY_KEY);
             }
         }
     }

@@ -6,6 +6,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.net.session.Session;
 import io.ottla.broker.net.tls.CertificateTrial.Flaw;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
@@ -107,6 +108,11 @@ public final class TlsEndpoint {
         return context.ownCertificate();
     }
 
+    /** The present value of {@code ssl.client.auth}. */
+    public TlsSettings.ClientAuth clientAuth() {
+        return context.settings().clientAuth();
+    }
+
     /** Tells if the present certificate names this host. */
     public boolean isCertifiedFor(String host) {
         return certificate()
@@ -158,6 +164,16 @@ public final class TlsEndpoint {
         } catch (SSLPeerUnverifiedException withoutCertificate) {
             return Optional.of(Session.ANONYMOUS);
         }
+    }
+
+    /**
+     * Returns a view of a TLS session in which the client seems to have shown other certificates. Not for an I/O loop.
+     *
+     * @throws CertificateException if the listener would refuse these certificates in a handshake
+     */
+    public SSLSession withCertificates(SSLSession session, List<X509Certificate> chain) throws CertificateException {
+        context.checkTrustedAsClient(chain.toArray(X509Certificate[]::new));
+        return new HandedSession(session, chain);
     }
 
     TlsContext context() {

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 
 /** A connection to a broker's listener, for one request at a time. For use by one thread. */
@@ -83,13 +84,7 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
     /** Connects to the console's own broker. */
     public static BrokerConnection toHome(ClusterClient.Home home, int answerTimeoutMs) throws IOException {
         try {
-            return open(
-                            home.address(),
-                            encryption(home, home.address()),
-                            home.login(),
-                            home.answerBytes(),
-                            answerTimeoutMs)
-                    .knowing(home.rights());
+            return asVisitor(home, home.address(), home.answerBytes(), answerTimeoutMs);
         } catch (RefusedLoginException e) {
             home.isLoginRefused().set(true);
             throw e;
@@ -99,13 +94,30 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
     /** Connects to another broker. */
     public static BrokerConnection toOther(ClusterClient.Home home, InetSocketAddress address, int answerTimeoutMs)
             throws IOException {
-        return open(address, encryption(home, address), home.login(), new LongAdder(), answerTimeoutMs)
-                .knowing(home.rights());
+        return asVisitor(home, address, new LongAdder(), answerTimeoutMs);
     }
 
-    private BrokerConnection knowing(KnownRights known) {
-        rights = known;
-        return this;
+    private static BrokerConnection asVisitor(
+            ClusterClient.Home home, InetSocketAddress address, LongAdder answerBytes, int answerTimeoutMs)
+            throws IOException {
+        BrokerConnection connection = open(
+                address,
+                encryption(home, address),
+                home.visitor().flatMap(Visitor::login),
+                answerBytes,
+                answerTimeoutMs);
+        connection.rights = home.rights();
+        Optional<SSLSession> certificate = home.visitor().flatMap(Visitor::certificate);
+        try {
+            if (certificate.isPresent()) {
+                HandoverField.send(connection, certificate.get());
+            }
+            return connection;
+        } catch (IOException | RuntimeException e) {
+            // The connection still has the rights of this node.
+            connection.close();
+            throw e;
+        }
     }
 
     @Override
@@ -143,7 +155,12 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
             return socket -> socket;
         }
         TlsSockets tls = home.tls().get();
-        return address.equals(home.address()) ? tls::toSelf : socket -> tls.toNode(socket, address.getHostString());
+        TlsSockets.Shown shown = home.visitor().filter(Visitor::needsNodeCertificate).isPresent()
+                ? TlsSockets.Shown.OWN_CERTIFICATE
+                : TlsSockets.Shown.NOTHING;
+        return address.equals(home.address())
+                ? socket -> tls.toSelf(socket, shown)
+                : socket -> tls.toNode(socket, address.getHostString(), shown);
     }
 
     /** Asks in version 0, which brokers of all releases know. */

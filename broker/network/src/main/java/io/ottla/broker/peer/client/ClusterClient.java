@@ -1,8 +1,9 @@
 package io.ottla.broker.peer.client;
 
+import io.ottla.broker.net.ConnectionInfo;
+import io.ottla.broker.net.session.Session;
 import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.peer.PeerAddress;
-import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.wire.io.ApiMessage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -17,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import javax.net.ssl.SSLSession;
 
 /**
  * A client of the whole cluster. It gets the metadata from the console's own broker, and connects to another broker at
@@ -35,7 +37,7 @@ public final class ClusterClient implements BrokerCalls, AutoCloseable {
      * @param address where the broker's listener is bound. This machine might not reach the advertised address
      * @param answerBytes counts the bytes that this broker sends to the console. They are not shown as clients' traffic
      * @param tls the encryption of all connections to brokers, if any
-     * @param login the login on all connections to brokers, if they need one
+     * @param visitor the user of all connections to brokers; empty if the listener names no users
      * @param isLoginRefused set when this broker refuses the login
      */
     public record Home(
@@ -43,7 +45,7 @@ public final class ClusterClient implements BrokerCalls, AutoCloseable {
             InetSocketAddress address,
             LongAdder answerBytes,
             Optional<TlsSockets> tls,
-            Optional<ClientLogin> login,
+            Optional<Visitor> visitor,
             AtomicBoolean isLoginRefused,
             KnownRights rights) {
 
@@ -57,13 +59,29 @@ public final class ClusterClient implements BrokerCalls, AutoCloseable {
             this(brokerId, address, answerBytes, Optional.empty());
         }
 
-        public Home as(ClientLogin user) {
+        public Home as(Visitor user) {
             return new Home(
                     brokerId, address, answerBytes, tls, Optional.of(user), new AtomicBoolean(), KnownRights.UNKNOWN);
         }
 
         public Home knowing(KnownRights known) {
-            return new Home(brokerId, address, answerBytes, tls, login, isLoginRefused, known);
+            return new Home(brokerId, address, answerBytes, tls, visitor, isLoginRefused, known);
+        }
+
+        /** The session that the listener begins for the user. */
+        public Session session() {
+            return visitor.map(Visitor::session).orElse(Session.ANONYMOUS);
+        }
+
+        /**
+         * The user's connection as an authorizer sees it: from this broker's address, with the user's certificate. The
+         * caller ends the connection's attachments.
+         */
+        public ConnectionInfo connectionAt(String listener) {
+            var connection = new ConnectionInfo(-1, listener, address, address);
+            visitor.flatMap(Visitor::certificate)
+                    .ifPresent(shown -> connection.attachments().put(SSLSession.class, shown));
+            return connection;
         }
     }
 

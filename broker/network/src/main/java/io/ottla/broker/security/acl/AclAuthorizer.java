@@ -56,7 +56,7 @@ public final class AclAuthorizer implements Authorizer {
     }
 
     private static Asker askerOf(Principal principal, InetAddress address) {
-        return new Asker(principal.toString(), address.getHostAddress());
+        return new Asker(principal.toString(), address.getHostAddress(), principal.groups());
     }
 
     private AclBook acls() {

@@ -4,6 +4,7 @@ import io.ottla.controller.access.AclBook;
 import io.ottla.controller.access.Asker;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.access.UserGroups;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -17,7 +18,12 @@ final class AnswersOfAny {
 
     private volatile Known known = new Known(AclBook.EMPTY, new ConcurrentHashMap<>());
 
-    record Question(Asker asker, Operation operation, ResourceKind kind) {}
+    /** @param groups the fingerprint of the client's groups. Their names could take far more memory than the answer */
+    record Question(Asker asker, String groups, Operation operation, ResourceKind kind) {
+        Question(Asker client, Operation operation, ResourceKind kind) {
+            this(client.in(UserGroups.NONE), client.groups().fingerprint(), operation, kind);
+        }
+    }
 
     private record Known(AclBook acls, Map<Question, Boolean> answers) {}
 

@@ -6,11 +6,13 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.access.Ruling;
 import io.ottla.wire.api.ApiKey;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +26,9 @@ final class AuditLog {
 
     /** The most users that are remembered, so that a line about them is not repeated. */
     private static final int USERS_MAX = 100;
+
+    /** The most groups of a user that a line names. */
+    private static final int GROUPS_MAX = 10;
 
     /** Only controllers send these requests. */
     private static final Set<ApiKey> OF_ELECTIONS =
@@ -104,6 +109,16 @@ final class AuditLog {
                 + asked.asker().address() + " " + outcome + " "
                 + asked.operation() + " on " + asked.kind() + " " + LogText.printable(asked.name()) + " for "
                 + asked.api().apiName() + ": "
-                + ruling.reason();
+                + ruling.reason()
+                + groupsOf(asked.asker());
+    }
+
+    private static String groupsOf(Asker asker) {
+        List<String> names = asker.groups().names();
+        if (names.isEmpty()) {
+            return "";
+        }
+        String first = names.stream().limit(GROUPS_MAX).map(LogText::printable).collect(Collectors.joining(", "));
+        return "; its groups are " + first + (names.size() > GROUPS_MAX ? " and " + (names.size() - GROUPS_MAX) + " more" : "");
     }
 }

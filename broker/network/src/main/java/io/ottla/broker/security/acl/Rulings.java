@@ -5,6 +5,7 @@ import io.ottla.controller.access.AclBook;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.access.Ruling;
+import io.ottla.controller.access.UserGroups;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,9 +27,22 @@ final class Rulings {
     /**
      * A key of the map of rulings. Ordered by name, so that the map stays fast when a client sends many names with the
      * same hash.
+     *
+     * @param groups the fingerprint of the client's groups. Their names could take far more memory than the ruling
      */
-    record Question(Principal principal, InetAddress address, Operation operation, ResourceKind kind, String name)
+    record Question(
+            Principal principal, String groups, InetAddress address, Operation operation, ResourceKind kind, String name)
             implements Comparable<Question> {
+        Question(Principal client, InetAddress address, Operation operation, ResourceKind kind, String name) {
+            this(
+                    client.groups().isEmpty() ? client : client.in(UserGroups.NONE),
+                    client.groups().fingerprint(),
+                    address,
+                    operation,
+                    kind,
+                    name);
+        }
+
         @Override
         public int compareTo(Question other) {
             return name.compareTo(other.name);

@@ -2,6 +2,7 @@ package io.ottla.broker.security.acl;
 
 import io.ottla.controller.access.Asker;
 import io.ottla.controller.access.Standing;
+import io.ottla.controller.access.UserGroups;
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.JsonFields;
 import io.ottla.storage.json.JsonObject;
@@ -9,6 +10,7 @@ import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -29,7 +31,8 @@ public final class StandingField {
                 .put("principal", standing.asker().principal())
                 .put("address", standing.asker().address())
                 .put("superUser", standing.isSuperUser())
-                .put("allowWithoutAcl", standing.allowWithoutAcl());
+                .put("allowWithoutAcl", standing.allowWithoutAcl())
+                .putTexts("groups", standing.asker().groups().names());
         return new RawTaggedField(TAG, json.toBytes());
     }
 
@@ -40,9 +43,14 @@ public final class StandingField {
 
     private static Optional<Standing> read(RawTaggedField field) {
         try {
-            JsonFields json = new JsonFields(Json.object(new String(field.data(), StandardCharsets.UTF_8)));
+            Map<String, Object> fields = Json.object(new String(field.data(), StandardCharsets.UTF_8));
+            JsonFields json = new JsonFields(fields);
+            // Releases up to 1.3.0 send no groups.
+            UserGroups groups = fields.get("groups") instanceof List<?> names
+                    ? UserGroups.of(names.stream().map(String::valueOf).toList())
+                    : UserGroups.NONE;
             return Optional.of(new Standing(
-                    new Asker(json.text("principal"), json.text("address")),
+                    new Asker(json.text("principal"), json.text("address"), groups),
                     json.get("superUser", Boolean.class),
                     json.get("allowWithoutAcl", Boolean.class)));
         } catch (Json.InvalidJsonException | IllegalArgumentException unreadable) {

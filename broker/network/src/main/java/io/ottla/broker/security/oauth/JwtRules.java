@@ -14,12 +14,23 @@ import java.util.concurrent.TimeUnit;
  * @param audiences a token must be for one of them; empty for any
  * @param userClaim the claim with the user's name, usually {@code sub}
  * @param skewSeconds how much the clocks of the issuer and of this node may differ
+ * @param groupsClaim the claim with the user's groups; empty if users have no groups
  */
-public record JwtRules(Optional<String> issuer, List<String> audiences, String userClaim, int skewSeconds) {
+public record JwtRules(
+        Optional<String> issuer,
+        List<String> audiences,
+        String userClaim,
+        int skewSeconds,
+        Optional<String> groupsClaim) {
     private static final String KEY = "sasl.oauthbearer.";
 
     public JwtRules {
         audiences = List.copyOf(audiences);
+    }
+
+    /** Rules by which users have no groups. */
+    public JwtRules(Optional<String> issuer, List<String> audiences, String userClaim, int skewSeconds) {
+        this(issuer, audiences, userClaim, skewSeconds, Optional.empty());
     }
 
     TokenResult check(Map<String, Object> claims, long nowMs) {
@@ -54,11 +65,15 @@ public record JwtRules(Optional<String> issuer, List<String> audiences, String u
             return new TokenResult.Invalid("it is not valid yet", "it begins at " + beside(beginsMs, nowMs));
         }
         return claims.get(userClaim) instanceof String user && !user.isBlank()
-                ? new TokenResult.Valid(user, expiresMs)
+                ? withGroups(new TokenResult.Valid(user, expiresMs), claims)
                 : new TokenResult.Invalid(
                         "it names no user",
                         found(claims, userClaim) + "; " + KEY + "sub.claim.name must name a text among "
                                 + LogText.quoted(claims.keySet()));
+    }
+
+    private TokenResult withGroups(TokenResult.Valid user, Map<String, Object> claims) {
+        return groupsClaim.isPresent() ? GroupsClaim.addTo(user, claims, groupsClaim.get()) : user;
     }
 
     private static String found(Map<String, Object> claims, String name) {

@@ -61,10 +61,15 @@ final class OauthServer implements SaslServer {
         return switch (users.check(token.get(), nowMs)) {
             case TokenResult.Valid valid ->
                 isForItself || header.equals("n,a=" + ScramMessages.escaped(valid.user()) + ",")
-                        ? new Step.LoggedIn(valid.user(), NO_MESSAGE, Math.max(LIFE_MS_MIN, valid.expiresMs() - nowMs))
+                        ? loggedIn(valid, nowMs)
                         : refuse("a user can act only for itself", "its token is for " + LogText.quoted(valid.user()));
             case TokenResult.Invalid invalid -> refuse("the token is not accepted: " + invalid.why(), invalid.detail());
         };
+    }
+
+    private static Step loggedIn(TokenResult.Valid token, long nowMs) {
+        long lifeMs = Math.max(LIFE_MS_MIN, token.expiresMs() - nowMs);
+        return new Step.LoggedIn(token.user(), NO_MESSAGE, lifeMs, false, token.groups());
     }
 
     private static Optional<String> token(String pairs) {

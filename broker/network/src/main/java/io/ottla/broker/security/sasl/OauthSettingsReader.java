@@ -88,7 +88,8 @@ final class OauthSettingsReader {
                         unsignedOption(USER_OPTION, handler)
                                 .or(() -> text("sub.claim.name"))
                                 .orElse("sub"),
-                        skewSeconds(handler)),
+                        skewSeconds(handler),
+                        sasl.groupsClaim()),
                 positive("jwks.endpoint.refresh.ms", 1),
                 positive("jwks.endpoint.retry.backoff.max.ms", 1));
     }

@@ -1,7 +1,5 @@
 package io.ottla.broker.security.sasl;
 
-import io.ottla.broker.net.session.Principal;
-import io.ottla.broker.net.session.Session;
 import io.ottla.broker.security.jaas.Credentials;
 import io.ottla.controller.image.SecurityImage;
 import io.ottla.controller.image.SecurityImage.ScramUser;
@@ -23,7 +21,8 @@ public final class PasswordLogin implements ClientLogin {
         this(mechanism, credentials, false);
     }
 
-    PasswordLogin(SaslMechanism mechanism, Credentials credentials, boolean isDelegationToken) {
+    /** @param isDelegationToken whether the name and the password are the id and the secret of a delegation token */
+    public PasswordLogin(SaslMechanism mechanism, Credentials credentials, boolean isDelegationToken) {
         this.isDelegationToken = isDelegationToken;
         this.mechanism = mechanism;
         this.credentials = credentials;
@@ -32,11 +31,6 @@ public final class PasswordLogin implements ClientLogin {
 
     public String user() {
         return credentials.user();
-    }
-
-    /** The session that a listener begins after this login. */
-    public Session session() {
-        return new Session(new Principal("User", user()), Optional.of(new FinishedLogin(mechanism, user(), false)));
     }
 
     @Override

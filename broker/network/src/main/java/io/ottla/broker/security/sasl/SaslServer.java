@@ -2,6 +2,7 @@ package io.ottla.broker.security.sasl;
 
 import io.ottla.broker.security.sasl.ScramConnections.StoredPassword;
 import io.ottla.broker.text.LogText;
+import io.ottla.controller.access.UserGroups;
 import java.util.Optional;
 
 /** The server's side of one login with one mechanism. For use by one thread at a time. */
@@ -35,8 +36,13 @@ interface SaslServer {
          *
          * @param lifeMs how long the login is valid; 0 for no limit
          * @param byToken whether the client has used a delegation token of the user
+         * @param groups the groups in the client's OAuth token
          */
-        record LoggedIn(String user, byte[] message, long lifeMs, boolean byToken) implements Step {
+        record LoggedIn(String user, byte[] message, long lifeMs, boolean byToken, UserGroups groups) implements Step {
+            LoggedIn(String user, byte[] message, long lifeMs, boolean byToken) {
+                this(user, message, lifeMs, byToken, UserGroups.NONE);
+            }
+
             LoggedIn(String user, byte[] message) {
                 this(user, message, 0);
             }

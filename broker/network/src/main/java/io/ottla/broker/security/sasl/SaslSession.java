@@ -161,7 +161,7 @@ final class SaslSession {
 
     private static Session clientOf(State.Running running, Step.LoggedIn done) {
         return new Session(
-                new Principal("User", done.user(), done.byToken()),
+                new Principal("User", done.user(), done.byToken(), Optional.empty(), done.groups()),
                 Optional.of(running.server().finished(running.mechanism(), done)));
     }
 

@@ -4,6 +4,7 @@ import io.ottla.broker.security.jaas.Credentials;
 import io.ottla.broker.security.oauth.IssuerTls;
 import io.ottla.broker.security.oauth.TokenSettings;
 import io.ottla.broker.security.oauth.TokenSource;
+import io.ottla.controller.access.AccessKeys;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigKey;
@@ -31,6 +32,9 @@ import java.util.stream.Stream;
 public final class SaslSettingsReader {
     /** Whether a connection ends when its password of SCRAM is deleted or replaced. */
     public static final String SCRAM_DISCONNECT = OttlaConfigKeys.SCRAM_DISCONNECT;
+
+    /** The claim of OAuth tokens that has the user's groups. */
+    public static final String GROUPS_CLAIM = "ottla.oauthbearer.groups.claim.name";
 
     private static final String MECHANISMS = "sasl.enabled.mechanisms";
     private static final String JAAS = "sasl.jaas.config";
@@ -80,6 +84,9 @@ public final class SaslSettingsReader {
             // Ottla chooses the handler here, so it must refuse the rules that this handler would ignore.
             TokenSettings unused = new OauthSettingsReader(this).read(tokenCheck);
         }
+        if (mechanisms.contains(SaslMechanism.OAUTHBEARER) && groupsClaim().isPresent()) {
+            refusePluginsBesideGroups();
+        }
         return new SaslSettings(
                 mechanisms,
                 own.contains(SaslMechanism.PLAIN) ? plainUsers() : Map.of(),
@@ -94,6 +101,28 @@ public final class SaslSettingsReader {
                 maxSessionMs(mechanisms),
                 (Integer) value("connection.failed.authentication.delay.ms"),
                 Set.copyOf(byHosting.get(true)));
+    }
+
+    /** Reads {@value #GROUPS_CLAIM}. An empty value turns the groups of one listener off. */
+    Optional<String> groupsClaim() {
+        return Optional.ofNullable(given.get(keyOf(GROUPS_CLAIM)))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty());
+    }
+
+    /** A plug-in knows nothing of the groups, and so would ignore an ACL that denies a group something. */
+    private void refusePluginsBesideGroups() {
+        boolean hasOtherAuthorizer = AccessKeys.policy(given).isPresent()
+                && AccessKeys.standardPolicy(given).isEmpty();
+        Optional<String> plugin = hasOtherAuthorizer
+                ? Optional.of("authorizer.class.name")
+                : classes.server(SaslMechanism.OAUTHBEARER);
+        if (plugin.isPresent()) {
+            throw new WrongKeyException(
+                    keyOf(GROUPS_CLAIM),
+                    keyOf(GROUPS_CLAIM) + " would have no effect, since " + plugin.get()
+                            + " names a plug-in, which knows nothing of these groups; remove one of the two keys");
+        }
     }
 
     /** Reads {@value #SCRAM_DISCONNECT}. */

@@ -82,7 +82,8 @@ final class ForwardedRequest<Q extends ApiMessage, R extends ApiMessage> impleme
                 .requestData(data)
                 .requestPrincipal(principal.duplicate())
                 .clientHostAddress(ByteBuffer.wrap(
-                        context.connection().remote().getAddress().getAddress()));
+                        context.connection().remote().getAddress().getAddress()))
+                .unknownTaggedFields(UserGroupsField.of(context.principal().groups()));
         return new PeerCall<>(
                 ApiKey.ENVELOPE, ApiKey.ENVELOPE.versions(), any -> envelope, EnvelopeResponse::read, timeoutMs);
     }

@@ -4,6 +4,7 @@ import io.ottla.broker.api.control.OpenedEnvelope.ClientRequest;
 import io.ottla.broker.api.control.OpenedEnvelope.Refused;
 import io.ottla.broker.control.link.ForwardedApis;
 import io.ottla.broker.control.link.PrincipalBytes;
+import io.ottla.broker.control.link.UserGroupsField;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.ElementCost;
 import io.ottla.broker.dispatch.Permit;
@@ -103,7 +104,8 @@ public final class EnvelopeHandler implements ApiHandler<OpenedEnvelope, Envelop
     @Override
     public void handle(RequestContext context, OpenedEnvelope request, Responder<EnvelopeResponse> responder) {
         Optional<Principal> principal =
-                principal(context.principal(), request.envelope().requestPrincipal());
+                principal(context.principal(), request.envelope().requestPrincipal())
+                        .flatMap(user -> UserGroupsField.in(request.envelope()).map(user::in));
         Optional<InetAddress> client = address(request.envelope().clientHostAddress());
         if (principal.isEmpty()) {
             responder.send(failed(ErrorCode.PRINCIPAL_DESERIALIZATION_FAILURE));

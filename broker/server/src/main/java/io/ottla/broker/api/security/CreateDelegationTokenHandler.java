@@ -23,6 +23,9 @@ import java.util.Optional;
  * CreateDelegationToken, versions 1 to 3: creates a token, with which programs log in as a user (KIP-48). The response
  * has the token's secret. To create a token for another user, a client needs the right {@code CREATE_TOKENS} for that
  * user (KIP-373).
+ *
+ * <p>A client with groups needs that right for itself too. A login by a delegation token has no groups, and so escapes
+ * the ACLs that deny them something.
  */
 final class CreateDelegationTokenHandler
         implements ApiHandler<CreateDelegationTokenRequest, CreateDelegationTokenResponse> {
@@ -45,7 +48,7 @@ final class CreateDelegationTokenHandler
         Principal owner = owner(context, request);
         // A client that may not use tokens passes here, and gets the error from refusal().
         return Permit.of(
-                owner.equals(context.principal())
+                (owner.equals(context.principal()) && context.principal().groups().isEmpty())
                         || TokenRequests.refusal(context.principal()) != ErrorCode.NONE
                         || context.access().may(Operation.CREATE_TOKENS, ResourceKind.USER, owner.toString()),
                 ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED);

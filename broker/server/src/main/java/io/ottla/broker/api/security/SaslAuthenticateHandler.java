@@ -4,15 +4,22 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.net.CertificateHandover;
+import io.ottla.broker.peer.client.HandoverField;
+import io.ottla.controller.access.Operation;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.SaslAuthenticateRequest;
 import io.ottla.wire.message.SaslAuthenticateResponse;
+import java.security.cert.CertificateException;
 import java.util.Optional;
 
 /**
  * SaslAuthenticate, versions 0 to 2: a message of a login. While a client logs in, its listener answers these requests
- * itself. Requests outside of a login come here and are refused.
+ * itself. Requests outside of a login come here and are refused, unless they have a {@link HandoverField}.
+ *
+ * <p>To act for another user, a node needs {@code CLUSTER_ACTION} and {@code ALTER} on the cluster. With {@code ALTER}, the
+ * node could give itself each of that user's rights anyway.
  */
 final class SaslAuthenticateHandler implements ApiHandler<SaslAuthenticateRequest, SaslAuthenticateResponse> {
 
@@ -30,7 +37,28 @@ final class SaslAuthenticateHandler implements ApiHandler<SaslAuthenticateReques
     @Override
     public void handle(
             RequestContext context, SaslAuthenticateRequest request, Responder<SaslAuthenticateResponse> responder) {
-        responder.send(failed(ErrorCode.ILLEGAL_SASL_STATE, "No login was begun on this connection"));
+        if (!HandoverField.isIn(request)) {
+            responder.send(failed(ErrorCode.ILLEGAL_SASL_STATE, "No login was begun on this connection"));
+        } else if (context.access().may(Operation.CLUSTER_ACTION) && context.access().may(Operation.ALTER)) {
+            responder.offload(() -> responder.send(handOver(context, request)));
+        } else {
+            responder.send(failed(
+                    ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
+                    context.principal() + " needs ClusterAction and Alter on the cluster"));
+        }
+    }
+
+    private static SaslAuthenticateResponse handOver(RequestContext context, SaslAuthenticateRequest request) {
+        Optional<CertificateHandover> handover = context.connection().attachments().find(CertificateHandover.class);
+        if (handover.isEmpty()) {
+            return failed(ErrorCode.SASL_AUTHENTICATION_FAILED, "no certificate names the client of this connection");
+        }
+        try {
+            handover.get().begin(HandoverField.certificatesIn(request));
+            return new SaslAuthenticateResponse();
+        } catch (CertificateException e) {
+            return failed(ErrorCode.SASL_AUTHENTICATION_FAILED, "the user is not accepted: " + e.getMessage());
+        }
     }
 
     @Override

@@ -5,13 +5,12 @@ import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.http.HttpExchange;
 import io.ottla.broker.net.session.Session;
 import io.ottla.broker.observe.web.Sites;
-import io.ottla.broker.observe.web.secure.PasswordLogins;
+import io.ottla.broker.observe.web.secure.ListenerLogins;
+import io.ottla.broker.observe.web.secure.Proof;
 import io.ottla.broker.observe.web.secure.Users;
-import io.ottla.broker.peer.client.BrokerConnection;
-import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.RefusedLoginException;
+import io.ottla.broker.peer.client.Visitor;
 import io.ottla.broker.schemas.Requester;
-import io.ottla.broker.security.sasl.ClientLogin;
-import io.ottla.broker.security.sasl.PasswordLogin;
 import io.ottla.schemas.decide.Reason;
 import io.ottla.schemas.decide.Refusal;
 import io.ottla.wire.api.ApiKey;
@@ -28,70 +27,44 @@ public final class Gate {
     private static final int USERS_MAX = 10_000;
 
     private final String listener;
-    private final Optional<Users<Session>> users;
+    private final Optional<ListenerLogins> logins;
+    private final Optional<Users<Visitor>> users;
     private final Authorizer authorizer;
     private final LongSupplier clockMs;
 
-    /**
-     * @param home the listener at which passwords are tried
-     * @param logins empty if it has none
-     */
-    public Gate(
-            String listener,
-            ClusterClient.Home home,
-            Optional<PasswordLogins> logins,
-            Authorizer authorizer,
-            LongSupplier clockMs) {
+    /** @param logins empty if the listener names no users */
+    public Gate(String listener, Optional<ListenerLogins> logins, Authorizer authorizer, LongSupplier clockMs) {
         this.listener = listener;
-        this.users = logins.map(known -> new Users<>(known, new Sessions(home), clockMs, USERS_MAX));
+        this.logins = logins;
+        this.users = logins.map(known -> new Users<Visitor>(known, visitor -> visitor, clockMs, USERS_MAX));
         this.authorizer = authorizer;
         this.clockMs = clockMs;
-    }
-
-    private record Sessions(ClusterClient.Home home) implements Users.Broker<Session> {
-        @Override
-        public void check(ClientLogin login) throws IOException {
-            BrokerConnection.toHome(home.as(login), ClusterClient.ANSWER_TIMEOUT_MS)
-                    .close();
-        }
-
-        @Override
-        public Session create(ClientLogin login) {
-            return ((PasswordLogin) login).session();
-        }
-
-        @Override
-        public boolean isRefused(Session user) {
-            return false;
-        }
     }
 
     /** The caller ends the connection's attachments after the request. */
     ConnectionInfo connectionOf(HttpExchange exchange) {
         var connection = new ConnectionInfo(-1, listener, exchange.localAddress(), exchange.remoteAddress());
-        exchange.tlsSession().ifPresent(session -> connection.attachments().get(SSLSession.class, () -> session));
+        exchange.tlsSession().ifPresent(session -> connection.attachments().put(SSLSession.class, session));
         return connection;
     }
 
     Requester admit(HttpExchange exchange, ConnectionInfo connection) {
-        Session session = sessionOf(exchange.header("Authorization"));
+        Session session = logins.isPresent() ? sessionOf(exchange, logins.get()) : Session.ANONYMOUS;
         // The audit log and plug-ins need an API.
         ApiKey api = Sites.isChange(exchange.method()) ? ApiKey.PRODUCE : ApiKey.METADATA;
         return UserRights.requester(authorizer, session, connection, api, clockMs.getAsLong());
     }
 
-    private Session sessionOf(String authorization) {
-        if (users.isEmpty()) {
-            return Session.ANONYMOUS;
-        }
+    private Session sessionOf(HttpExchange exchange, ListenerLogins taken) {
         try {
-            return users.get()
-                    .find(authorization)
-                    .orElseThrow(() -> new Refusal(
-                            Reason.NOT_LOGGED_IN,
-                            "Unauthorized. Log in with the name and password of a user of the brokers."));
+            Proof proof = taken.proofOf(exchange)
+                    .orElseThrow(() -> new RefusedLoginException("Log in with " + taken.wanted()));
+            return users.orElseThrow().find(proof, exchange.remoteAddress()).session();
+        } catch (RefusedLoginException refused) {
+            taken.askForLogin(exchange);
+            throw new Refusal(Reason.NOT_LOGGED_IN, "Unauthorized. " + refused.getMessage() + ".");
         } catch (IOException | Users.TooManyUsersException unchecked) {
-            throw new Refusal(Reason.BUSY, "The broker cannot check the password at the moment. Try again.");
+            throw new Refusal(Reason.BUSY, "The broker cannot check the login at the moment. Try again.");
         }
     }
 }

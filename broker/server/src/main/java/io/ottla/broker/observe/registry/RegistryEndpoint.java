@@ -147,9 +147,6 @@ public final class RegistryEndpoint implements AutoCloseable {
         boolean wantsPlainJson = accepted.contains("application/json") && !accepted.contains("vnd.schemaregistry");
         String type = wantsPlainJson ? "application/json" : Response.MEDIA_TYPE;
         Answers.forbidCachingAndSniffing(exchange);
-        if (response.status() == Reason.NOT_LOGGED_IN.status()) {
-            Answers.askForLogin(exchange);
-        }
         exchange.send(response.status(), type, response.bytes().array());
     }
 

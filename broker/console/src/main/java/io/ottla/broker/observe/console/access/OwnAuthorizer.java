@@ -12,7 +12,7 @@ import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.KnownRights;
-import io.ottla.broker.security.sasl.PasswordLogin;
+import io.ottla.broker.peer.client.Visitor;
 import io.ottla.controller.access.AccessPolicy;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
@@ -46,17 +46,15 @@ public record OwnAuthorizer(
         if (query.texts("topic").size() + query.texts("group").size() > NAMES_MAX) {
             throw Refusal.wrong("ask for at most " + NAMES_MAX + " topics and groups");
         }
-        Optional<PasswordLogin> login = home.login().map(PasswordLogin.class::cast);
         return decide(home, nowMs, access -> describe(access, query))
-                .put("user", login.map(PasswordLogin::user).orElse(null));
+                .put("user", home.visitor().map(Visitor::name).orElse(null));
     }
 
     /** Answers a question about the rights of the console's user. Waits for a plug-in. */
     private <T> T decide(ClusterClient.Home home, long nowMs, Function<Access, T> question) throws Refusal {
-        Optional<PasswordLogin> login = home.login().map(PasswordLogin.class::cast);
-        ConnectionInfo connection = new ConnectionInfo(-1, listener, home.address(), home.address());
+        ConnectionInfo connection = home.connectionAt(listener);
         try {
-            Access access = accessOf(login.map(PasswordLogin::session).orElse(Session.ANONYMOUS), connection, nowMs);
+            Access access = accessOf(home.session(), connection, nowMs);
             CompletableFuture<T> rights = new CompletableFuture<>();
             access.run(() -> rights.complete(question.apply(access)), rights::completeExceptionally);
             return rights.join();

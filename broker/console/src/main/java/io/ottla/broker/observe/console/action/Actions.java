@@ -11,10 +11,10 @@ import io.ottla.broker.observe.console.schema.OwnRegistry;
 import io.ottla.broker.observe.console.setting.Configured;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
+import io.ottla.broker.peer.client.Visitor;
 import io.ottla.broker.provision.offset.RefusedChangeException;
 import io.ottla.broker.security.audit.Actor;
 import io.ottla.broker.security.audit.AuditLine;
-import io.ottla.broker.security.sasl.PasswordLogin;
 import io.ottla.controller.access.AccessPolicy;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
@@ -138,8 +138,7 @@ public record Actions(
 
     /** The node that decides a change sees only the console's address. This line adds that of the browser. */
     private AuditLine audited(Route route, Caller caller) {
-        Session session =
-                client.home().login().orElse(null) instanceof PasswordLogin login ? login.session() : Session.ANONYMOUS;
+        Session session = client.home().session();
         return new Actor(session.principal().toString(), caller.address(), RequestErrors.CONSOLE_CLIENT_ID)
                 .did("console-request")
                 .with("forwardedFor", caller.forwardedFor())
@@ -149,7 +148,7 @@ public record Actions(
     /** Returns JSON, in which no name can begin a new line. */
     private String line(Route route, JsonObject done) {
         String line = new JsonObject()
-                .put("user", client.home().login().orElse(null) instanceof PasswordLogin login ? login.user() : null)
+                .put("user", client.home().visitor().map(Visitor::name).orElse(null))
                 .put("at", route.kind().replace("NAME", route.name()))
                 .put("change", done)
                 .toString();

@@ -6,7 +6,6 @@ import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.provision.plan.ClusterTopics;
-import io.ottla.broker.security.sasl.PasswordLogin;
 import io.ottla.controller.access.Operation;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
@@ -18,7 +17,7 @@ record Operator(ClusterClient client) {
     private static final String INTERNAL_PREFIX = "__";
 
     String name() {
-        return client.home().login().orElse(null) instanceof PasswordLogin login ? login.user() : "ANONYMOUS";
+        return client.home().session().principal().name();
     }
 
     void requireAlterOnCluster() throws IOException, Refusal {

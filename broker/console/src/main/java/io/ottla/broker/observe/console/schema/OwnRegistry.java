@@ -7,7 +7,6 @@ import io.ottla.broker.observe.registry.UserRights;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.schemas.Requester;
 import io.ottla.broker.schemas.Schemas;
-import io.ottla.broker.security.sasl.PasswordLogin;
 import io.ottla.schemas.rest.Outcome;
 import io.ottla.schemas.rest.Request;
 import io.ottla.schemas.rest.Response;
@@ -61,9 +60,9 @@ public final class OwnRegistry {
 
     /** Renders a page with the rights of the console's user. Like the brokers, it sees the user at its own address. */
     public byte[] render(ClusterClient.Home home, Page page) throws Exception {
-        ConnectionInfo connection = connectionOf(home);
+        ConnectionInfo connection = home.connectionAt(listener);
         try {
-            return page.seenBy(new SchemaSight(schemas, new Describable(sessionOf(home), connection), decoding));
+            return page.seenBy(new SchemaSight(schemas, new Describable(home.session(), connection), decoding));
         } finally {
             connection.attachments().closed();
         }
@@ -80,10 +79,10 @@ public final class OwnRegistry {
     }
 
     private <T> T asUser(ClusterClient.Home home, Function<Requester, CompletableFuture<T>> call) throws IOException {
-        ConnectionInfo connection = connectionOf(home);
+        ConnectionInfo connection = home.connectionAt(listener);
         try {
             return call.apply(UserRights.requester(
-                            authorizer, sessionOf(home), connection, ApiKey.PRODUCE, clockMs.getAsLong()))
+                            authorizer, home.session(), connection, ApiKey.PRODUCE, clockMs.getAsLong()))
                     .get(PATIENCE_S, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException late) {
             throw new IOException("the registry has not responded in time", late);
@@ -93,14 +92,6 @@ public final class OwnRegistry {
         } finally {
             connection.attachments().closed();
         }
-    }
-
-    private ConnectionInfo connectionOf(ClusterClient.Home home) {
-        return new ConnectionInfo(-1, listener, home.address(), home.address());
-    }
-
-    private static Session sessionOf(ClusterClient.Home home) {
-        return home.login().map(login -> ((PasswordLogin) login).session()).orElse(Session.ANONYMOUS);
     }
 
     /** Asks for the rights at the first question, since a plug-in may be slow and most pages have none. */

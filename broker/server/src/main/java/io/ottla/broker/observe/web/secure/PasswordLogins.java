@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * Chooses the mechanisms by which an HTTP server logs in as a user. A listener may know some of its users by PLAIN, and
  * others by SCRAM. A login by each mechanism would count as a failure for all but one of them.
  */
-public final class PasswordLogins {
+final class PasswordLogins {
     /** The strongest first. */
     private static final List<SaslMechanism> MECHANISMS =
             List.of(SaslMechanism.SCRAM_SHA_512, SaslMechanism.SCRAM_SHA_256, SaslMechanism.PLAIN);
@@ -24,7 +24,7 @@ public final class PasswordLogins {
      * @param settings of the listener. It has a mechanism with passwords
      * @param users returns the cluster's current users of SCRAM
      */
-    public PasswordLogins(SaslSettings settings, Supplier<SecurityImage> users) {
+    PasswordLogins(SaslSettings settings, Supplier<SecurityImage> users) {
         this.settings = settings;
         this.users = users;
     }
@@ -34,8 +34,13 @@ public final class PasswordLogins {
      * delay, and counts it.
      */
     List<PasswordLogin> of(Credentials user) {
-        List<PasswordLogin> possible = MECHANISMS.stream()
-                .filter(settings.mechanisms()::contains)
+        List<SaslMechanism> offered =
+                MECHANISMS.stream().filter(settings.mechanisms()::contains).toList();
+        if (offered.getFirst().scram().isPresent() && users.get().tokens().containsKey(user.user())) {
+            // HTTP Basic cannot say that a name is the id of a delegation token. Such ids are random.
+            return List.of(new PasswordLogin(offered.getFirst(), user, true));
+        }
+        List<PasswordLogin> possible = offered.stream()
                 .map(mechanism -> new PasswordLogin(mechanism, user))
                 .toList();
         List<PasswordLogin> promising =

@@ -1,11 +1,9 @@
 package io.ottla.broker.observe.web.secure;
 
 import io.ottla.broker.peer.client.RefusedLoginException;
-import io.ottla.broker.security.jaas.Credentials;
-import io.ottla.broker.security.sasl.ClientLogin;
-import io.ottla.broker.security.sasl.PasswordLogin;
-import io.ottla.broker.security.sasl.SaslMechanism;
+import io.ottla.broker.peer.client.Visitor;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -20,8 +18,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The users whose logins the broker has accepted lately. Each has a {@code T} of its own, which belongs to a name and a
- * password together. A refused login is not kept. Any thread may use this class.
+ * The users whose logins the listener has accepted lately. Each has a {@code T} of its own, which belongs to one {@link
+ * Proof}: a name with its password, a token or a certificate. A refused login is not kept. Any thread may use this class.
  *
  * @param <T> what the server keeps for a user
  */
@@ -32,43 +30,43 @@ public final class Users<T> {
      */
     static final long IN_USE_MS = 10_000;
 
-    /**
-     * The time after which the server logs in again. A changed password so holds within a minute, even if the broker
-     * takes some seconds to answer.
-     */
+    /** The time after which the server checks a proof again. So a changed password holds within a minute. */
     static final long CHECKED_MS = 40_000;
+
+    /** One name may have this many proofs, or a tenth of all. A script may fetch a new token for each request. */
+    static final int PROOFS_OF_NAME_MIN = 5;
 
     private static final int SECRET_BYTES = 32;
     private static final String HASH = "HmacSHA256";
 
-    private final PasswordLogins logins;
-    private final Broker<T> broker;
+    private final ListenerLogins logins;
+    private final Keeper<T> keeper;
     private final LongSupplier clockMs;
     private final int usersMax;
     private final SecretKeySpec secret;
 
-    /** By the hash of name and password, so that a comparison tells nothing about a password. */
+    /** By the hash of the proof, so that a comparison tells nothing about a password. */
     private final Map<String, User<T>> known = new ConcurrentHashMap<>();
 
-    /** Logs in to the broker, and makes what the server keeps for a user. */
-    public interface Broker<T> {
-        /**
-         * Logs in once.
-         *
-         * @throws RefusedLoginException when the broker refuses the login
-         * @throws IOException when the broker does not answer
-         */
-        void check(ClientLogin login) throws IOException;
-
-        T create(ClientLogin login);
+    /** Makes what the server keeps for a user. */
+    @FunctionalInterface
+    public interface Keeper<T> {
+        T create(Visitor visitor);
 
         /** True if the broker has refused a later login of this user, who is then forgotten. */
-        boolean isRefused(T user);
+        default boolean isRefused(T user) {
+            return false;
+        }
     }
 
-    private record User<T>(SaslMechanism mechanism, T value, long checkedAtMs, long usedAtMs) {
+    private record User<T>(Visitor visitor, T value, long checkedAtMs, long usedAtMs) {
         User<T> usedAt(long nowMs) {
-            return new User<>(mechanism, value, checkedAtMs, nowMs);
+            return new User<>(visitor, value, checkedAtMs, nowMs);
+        }
+
+        /** The last check seems to be in the future if the clock was set back. */
+        boolean needsCheck(long nowMs) {
+            return Math.abs(nowMs - checkedAtMs) >= CHECKED_MS || nowMs >= visitor.expiresMs();
         }
     }
 
@@ -81,10 +79,10 @@ public final class Users<T> {
      * @param usersMax the highest number of users at a time. The one who has been away for longest is forgotten first.
      *     Users who log in at the same moment may exceed the number until the next login
      */
-    public Users(PasswordLogins logins, Broker<T> broker, LongSupplier clockMs, int usersMax) {
+    public Users(ListenerLogins logins, Keeper<T> keeper, LongSupplier clockMs, int usersMax) {
         this.usersMax = usersMax;
         this.logins = logins;
-        this.broker = broker;
+        this.keeper = keeper;
         this.clockMs = clockMs;
         byte[] bytes = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(bytes);
@@ -92,82 +90,80 @@ public final class Users<T> {
     }
 
     /**
-     * Finds the user of a request. Logs in to the broker if that was not done lately.
+     * Finds the user of a request. Checks the proof if that was not done lately, or if its token has expired.
      *
-     * @param authorization the header of the request; null if it has none
-     * @return empty if the header has no name and password, or if the broker refuses them
-     * @throws IOException when the broker does not answer
-     * @throws TooManyUsersException when the login is right, but there are too many other users
+     * @param from the address of the HTTP client
+     * @throws RefusedLoginException when the listener refuses the proof
+     * @throws TooManyUsersException when the proof is right, but there are too many other users
      */
-    public Optional<T> find(String authorization) throws IOException, TooManyUsersException {
-        Optional<Credentials> credentials = BasicCredentials.read(authorization);
-        if (credentials.isEmpty()) {
-            return Optional.empty();
-        }
-        String key = hash(credentials.get());
+    public T find(Proof proof, InetSocketAddress from) throws IOException, TooManyUsersException {
         long nowMs = clockMs.getAsLong();
         User<T> user = known.computeIfPresent(
-                key, (unused, found) -> broker.isRefused(found.value()) ? null : found.usedAt(nowMs));
-        // The last login seems to be in the future if the clock was set back.
-        if (user != null && Math.abs(nowMs - user.checkedAtMs()) < CHECKED_MS) {
-            return Optional.of(user.value());
+                hash(proof), (unused, found) -> keeper.isRefused(found.value()) ? null : found.usedAt(nowMs));
+        return user == null || user.needsCheck(nowMs) ? logIn(proof, from) : user.value();
+    }
+
+    /** Like {@link #find}, but always checks the proof. So a password that has just been changed is refused. */
+    public T logIn(Proof proof, InetSocketAddress from) throws IOException, TooManyUsersException {
+        return renew(proof, proof, from);
+    }
+
+    /**
+     * Like {@link #logIn}, for a proof that replaces an earlier one, such as a renewed token. The user keeps its {@code T}
+     * if both proofs give the same name and the same groups.
+     */
+    public T renew(Proof earlier, Proof proof, InetSocketAddress from) throws IOException, TooManyUsersException {
+        String key = hash(proof);
+        long nowMs = clockMs.getAsLong();
+        Visitor visitor;
+        try {
+            visitor = logins.check(proof, from);
+        } catch (RefusedLoginException refused) {
+            known.remove(key);
+            throw refused;
         }
-        return logIn(credentials.get(), key, nowMs);
+        User<T> replaced = earlier.equals(proof) ? null : known.remove(hash(earlier));
+        if (!known.containsKey(key)) {
+            makeRoom(visitor.name(), nowMs);
+        }
+        // Several requests may have logged in at the same time. They share what the first one has made.
+        return known.compute(key, (unused, present) -> keep(present == null ? replaced : present, visitor, nowMs))
+                .value();
     }
 
-    /** Like {@link #find}, but always logs in to the broker. So a password that has just been changed is refused. */
-    public Optional<T> logIn(String authorization) throws IOException, TooManyUsersException {
-        Optional<Credentials> credentials = BasicCredentials.read(authorization);
-        return credentials.isEmpty()
-                ? Optional.empty()
-                : logIn(credentials.get(), hash(credentials.get()), clockMs.getAsLong());
+    /** @param before null for a new user */
+    private User<T> keep(User<T> before, Visitor visitor, long checkedAtMs) {
+        if (before == null
+                || keeper.isRefused(before.value())
+                || !before.visitor().principal().hasSameRightsAs(visitor.principal())) {
+            return new User<>(visitor, keeper.create(visitor), checkedAtMs, checkedAtMs);
+        }
+        before.visitor().renew(visitor);
+        return new User<>(before.visitor(), before.value(), checkedAtMs, checkedAtMs);
     }
 
-    /** Returns the user's name if the broker has accepted this login before. Does not ask the broker. */
-    public Optional<String> nameIfKnown(String authorization) {
-        return BasicCredentials.read(authorization)
-                .filter(credentials -> known.containsKey(hash(credentials)))
-                .map(Credentials::user);
+    /** Returns the user if the listener has accepted this proof before. Checks nothing, not even a token's expiry. */
+    public Optional<Visitor> visitorIfKnown(Proof proof) {
+        return Optional.ofNullable(known.get(hash(proof))).map(User::visitor);
     }
 
-    /** Forgets the users who have sent no request for this long, with their passwords. */
+    /** Forgets the users who have sent no request for this long, with their passwords and tokens. */
     public void forgetUnusedFor(long unusedMs) {
         long nowMs = clockMs.getAsLong();
         known.values().removeIf(user -> Math.abs(nowMs - user.usedAtMs()) >= unusedMs);
     }
 
-    private Optional<T> logIn(Credentials credentials, String key, long nowMs)
-            throws IOException, TooManyUsersException {
-        for (PasswordLogin login : logins.of(credentials)) {
-            try {
-                broker.check(login);
-                return Optional.of(keep(key, login, nowMs));
-            } catch (RefusedLoginException refused) {
-                // The user may have another password for the next mechanism.
-            }
-        }
-        known.remove(key);
-        return Optional.empty();
-    }
-
-    /** @param checkedAtMs the time before the login */
-    private T keep(String key, PasswordLogin login, long checkedAtMs) throws TooManyUsersException {
-        if (!known.containsKey(key)) {
-            makeRoom(checkedAtMs);
-        }
-        // Several requests may have logged in at the same time. They share what the first one has made.
-        User<T> kept = known.compute(key, (unused, before) -> {
-            T value = before != null && before.mechanism() == login.mechanism() ? before.value() : broker.create(login);
-            return new User<>(login.mechanism(), value, checkedAtMs, checkedAtMs);
-        });
-        return kept.value();
-    }
-
-    private void makeRoom(long nowMs) throws TooManyUsersException {
+    private void makeRoom(String name, long nowMs) throws TooManyUsersException {
+        Comparator<Map.Entry<String, User<T>>> byLastUse =
+                Comparator.comparingLong(entry -> entry.getValue().usedAtMs());
+        known.entrySet().stream()
+                .filter(entry -> entry.getValue().visitor().name().equals(name))
+                .sorted(byLastUse.reversed())
+                .skip(Math.max(PROOFS_OF_NAME_MIN, usersMax / 10) - 1L)
+                .toList()
+                .forEach(entry -> known.remove(entry.getKey()));
         while (known.size() >= usersMax) {
-            Map.Entry<String, User<T>> eldest = Collections.min(
-                    known.entrySet(),
-                    Comparator.comparingLong(entry -> entry.getValue().usedAtMs()));
+            Map.Entry<String, User<T>> eldest = Collections.min(known.entrySet(), byLastUse);
             // The last request seems to be in the future if the clock was set back.
             if (Math.abs(nowMs - eldest.getValue().usedAtMs()) < IN_USE_MS) {
                 throw new TooManyUsersException();
@@ -176,13 +172,11 @@ public final class Users<T> {
         }
     }
 
-    private String hash(Credentials credentials) {
+    private String hash(Proof proof) {
         try {
             Mac mac = Mac.getInstance(HASH);
             mac.init(secret);
-            // A name has no colon, so this text stands for one name and one password.
-            String text = credentials.user() + ":" + credentials.password();
-            return Base64.getEncoder().encodeToString(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
+            return Base64.getEncoder().encodeToString(mac.doFinal(proof.secret().getBytes(StandardCharsets.UTF_8)));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

@@ -3,106 +3,124 @@ package io.ottla.broker.observe.web.secure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.net.session.Principal;
+import io.ottla.broker.net.session.Session;
 import io.ottla.broker.observe.web.secure.Users.TooManyUsersException;
 import io.ottla.broker.peer.client.RefusedLoginException;
-import io.ottla.broker.security.sasl.ClientLogin;
-import io.ottla.broker.security.sasl.SaslClient;
+import io.ottla.broker.peer.client.Visitor;
+import io.ottla.broker.security.jaas.Credentials;
+import io.ottla.broker.security.sasl.BearerLogin;
+import io.ottla.broker.security.sasl.PasswordLogin;
 import io.ottla.broker.security.sasl.SaslMechanism;
-import io.ottla.broker.security.sasl.SaslSettings;
-import io.ottla.controller.image.SecurityImage;
+import io.ottla.controller.access.UserGroups;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests how long the console relies on a login, in virtual time. The broker is a table of passwords. */
+/**
+ * Tests how long an HTTP port relies on a login, in virtual time. The listener is a table of passwords, and takes tokens
+ * of the form {@code user/group/expiry}.
+ */
 class UsersTest {
     private static final int USERS_MAX = 20;
+    private static final InetSocketAddress FROM = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+
     private final Map<String, String> passwords = new HashMap<>(Map.of("alice", "old", "bob", "old"));
     private final List<String> logins = new ArrayList<>();
     private boolean isAway;
     private long nowMs = 1_000_000;
+    private final Users<Visitor> users = new Users<>(new Table(), visitor -> visitor, () -> nowMs, USERS_MAX);
 
-    private final Users<Object> users = new Users<>(
-            new PasswordLogins(settings(SaslMechanism.PLAIN), () -> SecurityImage.EMPTY),
-            new Users.Broker<>() {
-                @Override
-                public void check(ClientLogin login) throws IOException {
-                    if (isAway) {
-                        throw new IOException("no answer");
-                    }
-                    String message = firstMessage(login);
-                    String[] parts = message.split("\0", -1);
-                    logins.add(parts[1]);
-                    if (!parts[2].equals(passwords.get(parts[1]))) {
-                        throw new RefusedLoginException("wrong");
-                    }
-                }
+    private final class Table implements ListenerLogins {
+        @Override
+        public boolean takesPasswords() {
+            return true;
+        }
 
-                @Override
-                public Object create(ClientLogin login) {
-                    return new Object();
-                }
+        @Override
+        public boolean takesTokens() {
+            return true;
+        }
 
-                @Override
-                public boolean isRefused(Object user) {
-                    return false;
-                }
-            },
-            () -> nowMs,
-            USERS_MAX);
+        @Override
+        public boolean takesCertificates() {
+            return false;
+        }
 
-    /** In PLAIN, this has the name and the password. */
-    private static String firstMessage(ClientLogin login) {
-        try {
-            return new String(login.client(new Random(1)).begin(), StandardCharsets.UTF_8);
-        } catch (SaslClient.LoginException e) {
-            throw new AssertionError(e);
+        @Override
+        public Visitor check(Proof proof, InetSocketAddress from) throws IOException {
+            if (isAway) {
+                throw new IOException("no answer");
+            }
+            return proof instanceof Proof.Token bearer
+                    ? checkToken(bearer.token())
+                    : checkPassword(((Proof.Password) proof).credentials());
+        }
+
+        private Visitor checkToken(String token) throws RefusedLoginException {
+            String[] parts = token.split("/", -1);
+            long expiresMs = Long.parseLong(parts[2]);
+            if (expiresMs <= nowMs) {
+                throw new RefusedLoginException("expired");
+            }
+            Principal user = new Principal("User", parts[0]).in(UserGroups.of(List.of(parts[1])));
+            return Visitor.loggedIn(new Session(user), expiresMs, new BearerLogin(token), false);
+        }
+
+        private Visitor checkPassword(Credentials given) throws RefusedLoginException {
+            logins.add(given.user());
+            if (!given.password().equals(passwords.get(given.user()))) {
+                throw new RefusedLoginException("wrong");
+            }
+            var session = new Session(new Principal("User", given.user()));
+            return Visitor.loggedIn(session, Visitor.NEVER, new PasswordLogin(SaslMechanism.PLAIN, given), false);
         }
     }
 
-    private static SaslSettings settings(SaslMechanism... mechanisms) {
-        return new SaslSettings(
-                List.of(mechanisms),
-                Map.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                0,
-                Map.of(),
-                0,
-                Set.of());
+    private static Proof password(String user, String password) {
+        return new Proof.Password(new Credentials(user, password));
     }
 
-    private Optional<Object> find(String user, String password) throws IOException, TooManyUsersException {
-        byte[] both = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
-        return users.find("Basic " + Base64.getEncoder().encodeToString(both));
+    private Proof token(String user, String group, long lifeMs) {
+        return new Proof.Token(user + "/" + group + "/" + (nowMs + lifeMs));
+    }
+
+    private Optional<Visitor> find(String user, String password) throws IOException, TooManyUsersException {
+        return find(password(user, password));
+    }
+
+    private Optional<Visitor> find(Proof proof) throws IOException, TooManyUsersException {
+        try {
+            return Optional.of(users.find(proof, FROM));
+        } catch (RefusedLoginException refused) {
+            return Optional.empty();
+        }
     }
 
     @Test
     void aUserWithoutRequestsIsForgotten() throws Exception {
-        String alice = "Basic YWxpY2U6b2xk";
-        assertThat(users.logIn(alice)).isPresent();
+        Proof alice = password("alice", "old");
+        assertThat(find(alice)).isPresent();
         nowMs += 999;
         users.forgetUnusedFor(1_000);
-        assertThat(users.nameIfKnown(alice)).hasValue("alice");
+        assertThat(users.visitorIfKnown(alice).map(Visitor::name)).hasValue("alice");
 
         nowMs++;
         users.forgetUnusedFor(1_000);
-
-        assertThat(users.nameIfKnown(alice)).isEmpty();
+        assertThat(users.visitorIfKnown(alice)).isEmpty();
     }
 
     @Test
     void aLoginIsKeptForAWhileAndThenRepeated() throws Exception {
-        Object first = find("alice", "old").orElseThrow();
+        Visitor first = find("alice", "old").orElseThrow();
         nowMs += Users.CHECKED_MS - 1;
         assertThat(find("alice", "old")).containsSame(first);
         assertThat(logins).hasSize(1);
@@ -114,7 +132,7 @@ class UsersTest {
 
     @Test
     void aChangedPasswordHoldsAfterTheNextCheck() throws Exception {
-        Object before = find("alice", "old").orElseThrow();
+        Visitor before = find("alice", "old").orElseThrow();
         passwords.put("alice", "new");
         nowMs += Users.CHECKED_MS;
 
@@ -179,7 +197,7 @@ class UsersTest {
 
     @Test
     void aBrokerThatDoesNotAnswerRefusesNobody() throws Exception {
-        Object alice = find("alice", "old").orElseThrow();
+        Visitor alice = find("alice", "old").orElseThrow();
         nowMs += Users.CHECKED_MS;
         isAway = true;
         assertThatThrownBy(() -> find("alice", "old")).hasMessage("no answer");
@@ -188,11 +206,52 @@ class UsersTest {
     }
 
     @Test
-    void otherHeadersAreNoLogins() throws Exception {
-        for (String header : new String[] {"Bearer YTpi", "Basic", "Basic ???", "Basic YWxpY2U=", "Basic OmI="}) {
-            assertThat(users.find(header)).as(header).isEmpty();
+    void aTokenEndsAtItsExpiryAlthoughItWasCheckedLately() throws Exception {
+        Proof token = token("alice", "payments", 5_000);
+        Visitor first = find(token).orElseThrow();
+
+        nowMs += 4_999;
+        assertThat(find(token)).containsSame(first);
+        nowMs++;
+        assertThat(find(token)).isEmpty();
+    }
+
+    @Test
+    void aRenewedTokenKeepsWhatTheUserHas() throws Exception {
+        Proof earlier = token("alice", "payments", 5_000);
+        Proof later = token("alice", "payments", 9_000);
+        Visitor first = find(earlier).orElseThrow();
+
+        assertThat(users.renew(earlier, later, FROM)).isSameAs(first);
+        assertThat(first.expiresMs()).isEqualTo(nowMs + 9_000);
+        assertThat(first.login()).hasValue(new BearerLogin(((Proof.Token) later).token()));
+        assertThat(users.visitorIfKnown(earlier)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"alice, billing", "bob, payments"})
+    void aRenewedTokenWithOtherRightsKeepsNothing(String user, String group) throws Exception {
+        Proof earlier = token("alice", "payments", 5_000);
+        Visitor first = find(earlier).orElseThrow();
+
+        assertThat(users.renew(earlier, token(user, group, 9_000), FROM)).isNotSameAs(first);
+    }
+
+    @Test
+    void theManyTokensOfOneUserLeaveRoomForOthers() throws Exception {
+        for (int count = 1; count <= 3 * USERS_MAX; count++) {
+            assertThat(find(token("script", "jobs", 60_000 + count))).isPresent();
         }
-        assertThat(users.find(null)).isEmpty();
-        assertThat(logins).isEmpty();
+
+        assertThat(find("alice", "old")).isPresent();
+    }
+
+    @Test
+    void theHeaderHasAPasswordOrAToken() {
+        assertThat(Proof.inHeader("basic YWxpY2U6b2xk")).hasValue(password("alice", "old"));
+        assertThat(Proof.inHeader("bearer  a.b.c ")).hasValue(new Proof.Token("a.b.c"));
+        for (String header : new String[] {"Digest YTpi", "Basic", "Basic ???", "Basic YWxpY2U=", "Basic OmI=", null}) {
+            assertThat(Proof.inHeader(header)).as(header).isEmpty();
+        }
     }
 }
