@@ -165,7 +165,7 @@ public final class RegistryClient {
             throw new RegistryException("the schema registry at " + server
                     + (login.isPresent() ? " refuses the login" : " needs a login") + ". The file of --command-config"
                     + " gives one by " + RegistrySettings.URL + "=" + server + " and " + RegistrySettings.USER_INFO
-                    + "=NAME:PASSWORD");
+                    + "=NAME:PASSWORD, or bearer.auth.token=TOKEN. It has responded with " + answer.reason());
         }
         if (!answer.isOk() && !Set.of(400, 403, 404, 409, 413, 422).contains(answer.status())) {
             throw new IOException(answer.reason() + (answer.status() / 100 == 3 ? ": redirects are not followed" : ""));

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocketFactory;
@@ -25,19 +26,24 @@ import org.apache.kafka.common.utils.Utils;
 final class RegistrySettings {
     static final String URL = "schema.registry.url";
     static final String USER_INFO = "basic.auth.user.info";
+    static final String UNREADABLE_LOGIN = "the login for SASL is missing or cannot be read; see sasl.jaas.config";
 
     private static final String PREFIX = "schema.registry.";
     private static final int DEFAULT_PORT = 8081;
 
     /**
-     * @param authorization the value of the HTTP header
+     * @param header returns the value of the HTTP header. A token may change between two requests
      * @param waitsForChallenge true if it is sent only after status 401
      */
-    record Login(String authorization, boolean waitsForChallenge) {
+    record Login(Supplier<String> header, boolean waitsForChallenge) {
         static Login basic(String userInfo, boolean waitsForChallenge) {
             return new Login(
-                    "Basic " + Base64.getEncoder().encodeToString(userInfo.getBytes(StandardCharsets.UTF_8)),
+                    () -> "Basic " + Base64.getEncoder().encodeToString(userInfo.getBytes(StandardCharsets.UTF_8)),
                     waitsForChallenge);
+        }
+
+        String authorization() {
+            return header.get();
         }
 
         @Override
@@ -50,6 +56,7 @@ final class RegistrySettings {
     private final Map<String, Object> given;
     private final List<URI> ofSettings;
     private final List<URI> servers;
+    private final Optional<OauthTokens> tokens;
 
     private RegistrySettings(Optional<String> option, AbstractConfig config) {
         this.config = config;
@@ -57,6 +64,10 @@ final class RegistrySettings {
         this.ofSettings = text(URL).map(urls -> parse(URL, urls)).orElse(List.of());
         this.servers = option.map(urls -> parse("--schema-registry", urls))
                 .orElseGet(() -> ofSettings.isEmpty() ? onBrokers() : ofSettings);
+        this.tokens = protocol().startsWith("SASL")
+                        && config.getString("sasl.mechanism").equals("OAUTHBEARER")
+                ? Optional.of(new OauthTokens(config))
+                : Optional.empty();
     }
 
     /**
@@ -90,18 +101,27 @@ final class RegistrySettings {
         if (own.isPresent()) {
             return own.filter(login -> ofSettings.isEmpty() ? isLikeBroker : isNamed);
         }
-        return isLikeBroker ? saslUserInfo().map(info -> Login.basic(info, true)) : Optional.empty();
+        return isLikeBroker
+                ? saslUserInfo().map(info -> Login.basic(info, true)).or(() -> saslToken(true))
+                : Optional.empty();
+    }
+
+    private Optional<Login> saslToken(boolean waitsForChallenge) {
+        return tokens.map(source -> new Login(source::authorization, waitsForChallenge));
     }
 
     private Optional<Login> ownLogin() {
         if (ofRegistry("basic.auth.credentials.source").equals(Optional.of("SASL_INHERIT"))) {
             return saslUserInfo().map(info -> Login.basic(info, false));
         }
+        if (ofRegistry("bearer.auth.credentials.source").equals(Optional.of("SASL_OAUTHBEARER_INHERIT"))) {
+            return saslToken(false);
+        }
         Optional<String> token = ofRegistry("bearer.auth.token");
         if (token.isPresent() && !token.get().matches("\\p{Graph}+")) {
             throw new WrongUseException("bearer.auth.token has a blank or a character beyond ASCII");
         }
-        return token.map(text -> new Login("Bearer " + text, false))
+        return token.map(text -> new Login(() -> "Bearer " + text, false))
                 .or(() -> ofRegistry(USER_INFO).map(info -> Login.basic(info, false)));
     }
 
@@ -118,7 +138,7 @@ final class RegistrySettings {
             return Optional.ofNullable(options.get("username")).map(name -> name + ":" + options.get("password"));
         } catch (IllegalArgumentException | SecurityException wrong) {
             // The parser's message may quote the password.
-            throw new WrongUseException("the login for SASL is missing or cannot be read; see sasl.jaas.config");
+            throw new WrongUseException(UNREADABLE_LOGIN);
         }
     }
 

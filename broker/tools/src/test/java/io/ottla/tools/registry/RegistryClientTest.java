@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
@@ -38,6 +39,26 @@ class RegistryClientTest {
         FakeRegistry.client(other.url(), SASL).check();
 
         assertThat(registry.logins()).containsExactly("none", "Basic YTpi", "Basic YTpi");
+        assertThat(other.logins()).containsExactly("none");
+    }
+
+    @Test
+    void theBrokersTokenIsSentOnlyToARegistryThatAsksForOne() {
+        registry.require("Bearer another");
+        Map<String, String> oauth = Map.of(
+                "bootstrap.servers", "127.0.0.1:9",
+                "security.protocol", "SASL_PLAINTEXT",
+                "sasl.mechanism", "OAUTHBEARER",
+                "sasl.jaas.config",
+                        "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required"
+                                + " unsecuredLoginStringClaim_sub=\"ann\";");
+
+        assertThatThrownBy(FakeRegistry.client(registry.url(), oauth)::check).hasMessageContaining("refuses the login");
+        FakeRegistry.client(other.url(), oauth).check();
+
+        assertThat(registry.logins()).hasSize(2).startsWith("none");
+        String claims = registry.logins().getLast().replaceFirst("Bearer [^.]+[.](.+)[.]", "$1");
+        assertThat(Base64.getUrlDecoder().decode(claims)).asString().contains("\"sub\":\"ann\"");
         assertThat(other.logins()).containsExactly("none");
     }
 
