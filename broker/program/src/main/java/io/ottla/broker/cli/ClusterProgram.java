@@ -52,10 +52,10 @@ final class ClusterProgram extends Command {
             "--metrics",
             "PORT",
             "Serves the metrics of the first node at this port, and those of the others at the ports after it.");
-    private static final Option<Integer> CONSOLE = ConsoleOption.of(
-            "Serves a console at each node, from port 9405 or from this port on. Does not work with --secure.");
-    private static final Option<Integer> SCHEMAS = SchemasOption.of(
-            "Serves a schema registry at each node, from port 8081 or from this port on. Does not work with --secure.");
+    private static final Option<Integer> CONSOLE =
+            ConsoleOption.of("Serves a console at each node, from port 9405 or from this port on.");
+    private static final Option<Integer> SCHEMAS =
+            SchemasOption.of("Serves a schema registry at each node, from port 8081 or from this port on.");
     private static final Option<Integer> TEST = Option.integer(
             "--test",
             "PORT",
@@ -131,12 +131,6 @@ final class ClusterProgram extends Command {
         parsed.value(METRICS).ifPresent(first -> firstPorts.put(LocalCluster.METRICS, first));
         parsed.value(CONSOLE).ifPresent(first -> firstPorts.put(LocalCluster.CONSOLE, first));
         boolean isSecure = parsed.has(SECURE);
-        for (Option<Integer> option : List.of(CONSOLE, SCHEMAS)) {
-            if (isSecure && parsed.has(option)) {
-                throw new SettingsException(option + " does not work with " + SECURE
-                        + ", whose clients need a certificate; use one of the two options");
-            }
-        }
         parsed.value(SCHEMAS).ifPresent(first -> {
             LocalCluster.checkPorts(SchemasOption.NAME, first, count);
             firstPorts.put(SchemasOption.KEY, first);

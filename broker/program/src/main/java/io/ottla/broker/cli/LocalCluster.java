@@ -186,15 +186,17 @@ final class LocalCluster {
 
     /** The address of a node's console, for a browser; empty if the nodes serve none. */
     Optional<String> console(LocalNode node) {
-        return Optional.ofNullable(firstPorts.get(CONSOLE)).map(first -> "http://" + addressAfter(first, node));
+        return Optional.ofNullable(firstPorts.get(CONSOLE)).map(first -> urlAfter(first, node));
     }
 
     /** The value of {@code schema.registry.url} for clients; empty if the nodes serve no registry. */
     Optional<String> schemaRegistryUrl() {
         return Optional.ofNullable(firstPorts.get(SchemasOption.KEY))
-                .map(first -> nodes.stream()
-                        .map(node -> "http://" + addressAfter(first, node))
-                        .collect(Collectors.joining(",")));
+                .map(first -> nodes.stream().map(node -> urlAfter(first, node)).collect(Collectors.joining(",")));
+    }
+
+    private String urlAfter(int firstPort, LocalNode node) {
+        return (certificates.isPresent() ? "https://" : "http://") + addressAfter(firstPort, node);
     }
 
     /** The addresses for clients, as {@code bootstrap.servers} takes them. */

@@ -2,6 +2,7 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.move.ClusterHealth;
 import io.ottla.broker.cli.move.ClusterSurvey;
+import io.ottla.broker.cli.move.GroupsInAcls;
 import io.ottla.broker.cli.move.HeapCheck;
 import io.ottla.broker.cli.move.HiddenTopics;
 import io.ottla.broker.cli.move.JvmCheck;
@@ -19,6 +20,7 @@ import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.config.TrialStart;
 import io.ottla.broker.transfer.stock.HiddenNames;
+import io.ottla.controller.access.Acl;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.option.Arguments;
 import io.ottla.option.Option;
@@ -27,6 +29,7 @@ import io.ottla.storage.disk.FileDisk;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** The command {@code ottla move-check}: tells if Ottla can take the place of a running cluster of Kafka. */
@@ -69,7 +72,9 @@ final class MoveCheckProgram extends ClientCommand {
             report.add(HiddenTopics.findings(brokers, cluster.metadata()));
             report.add(StoredRules.findings(brokers));
             short level = cluster.facts().levels().getOrDefault(MetadataVersion.FEATURE, (short) 0);
-            report.add(RangesInAcls.findings(HiddenNames.aclsOf(brokers).value(), level));
+            List<Acl> acls = HiddenNames.aclsOf(brokers).value();
+            report.add(RangesInAcls.findings(acls, level));
+            report.add(GroupsInAcls.findings(acls));
         }
         if (keys.isPresent()) {
             TrialStart trial = TrialStart.ofFile(keys.get());

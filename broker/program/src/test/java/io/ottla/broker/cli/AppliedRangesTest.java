@@ -13,6 +13,8 @@ import static io.ottla.broker.provision.Resources.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.access.Acl;
+import io.ottla.controller.access.Operation;
+import io.ottla.controller.access.ResourceKind;
 import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -114,5 +116,17 @@ class AppliedRangesTest {
                         .out())
                 .contains("takes effect in Ottla", "10.0.0.0/8")
                 .doesNotContain("10.0.0.0/33", "1%2");
+    }
+
+    @Test
+    void moveCheckNotesThatKafkaIgnoresTheAclsOfAGroup() throws IOException {
+        DeclaringUser admin = start(GUARDED);
+        byte topic = ResourceKind.TOPIC.code();
+        store(site.broker, new Acl(topic, TOPIC, Acl.LITERAL, "Group:payments", "*", Operation.READ.code(), Acl.DENY));
+
+        assertThat(CommandRun.of(MoveCheckProgram::new, "move-check", admin.address())
+                        .out()
+                        .replaceAll("\\s+", " "))
+                .contains("Kafka's own authorizer ignores the ACLs of \"Group:payments\"");
     }
 }

@@ -57,11 +57,11 @@ class ClusterExitCodeTest {
     }
 
     @Test
-    void aConsoleOfASecureClusterIsRefusedBeforeAnythingIsWritten() throws Exception {
-        Process cluster = cluster("echo 'disk full'", "--secure", "--console", "9405");
+    void testControlOfASecureClusterIsRefusedBeforeAnythingIsWritten() throws Exception {
+        Process cluster = cluster("echo 'disk full'", "--secure", "--test", "9406");
 
         assertThat(cluster.waitFor()).isEqualTo(ExitCode.WRONG_USE);
-        assertThat(cluster.inputReader().readLine()).startsWith("ottla: --console does not work with --secure");
+        assertThat(cluster.inputReader().readLine()).startsWith("ottla: --test would let in clients");
         assertThat(temp.resolve("cluster")).doesNotExist();
     }
 

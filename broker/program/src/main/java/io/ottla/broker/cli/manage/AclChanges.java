@@ -113,7 +113,8 @@ public final class AclChanges {
         // A broker tells only the caller if it is a super user.
         if (settings.caller().filter(Standing::isSuperUser).stream()
                 .anyMatch(own -> own.asker().principal().equals(Right.principalOf(user)))) {
-            outcome.problem(user + " keeps all rights, since super.users names this user");
+            outcome.problem(user + " keeps all rights, since super.users names this user"
+                    + (settings.caller().orElseThrow().asker().groups().isEmpty() ? "" : " or one of its groups"));
         }
     }
 
