@@ -36,7 +36,7 @@ class StandardAuthorizerTest {
     private static final int QUESTIONS = 250;
 
     private static final List<String> NAMES = List.of("*", "a", "ab", "abc", "abd", "b", "ba", "bab", "c", "hardcode");
-    private static final List<String> PRINCIPALS = List.of("User:*", "User:x", "User:y", "Team:x");
+    private static final List<String> PRINCIPALS = List.of("User:*", "User:x", "User:y", "Team:x", "Group:x");
     private static final List<String> HOSTS = List.of(
             "*",
             "*",

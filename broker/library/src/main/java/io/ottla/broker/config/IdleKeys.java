@@ -41,6 +41,10 @@ record IdleKeys(NodeKeys keys, ConfigValues values, ListenerReader listeners) {
         warnOfRoles();
         if (!keys.has(OttlaKeys.CONSOLE_LISTENER)) {
             warn(Writes.KEY::equals, OttlaKeys.CONSOLE_LISTENER + " is not set");
+            warn(OttlaKeys.CONSOLE_LOGINS_LISTENER::equals, OttlaKeys.CONSOLE_LISTENER + " is not set");
+        }
+        if (!keys.has(OttlaKeys.SCHEMAS_LISTENER)) {
+            warn(OttlaKeys.SCHEMAS_LOGINS_LISTENER::equals, OttlaKeys.SCHEMAS_LISTENER + " is not set");
         }
         if (!values.list("process.roles").contains("broker")) {
             warn(

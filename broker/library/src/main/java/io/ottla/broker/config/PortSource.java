@@ -73,7 +73,8 @@ enum PortSource {
                 .orElseThrow(() -> SettingsException.wrong(
                         addressKey,
                         given.get(addressKey),
-                        "nothing while " + obstacle(candidates.getFirst(), given).orElseThrow()));
+                        "nothing while "
+                                + obstacle(candidates.getFirst(), given).orElseThrow()));
     }
 
     /** The reason why the port cannot use a listener; empty if it can. */

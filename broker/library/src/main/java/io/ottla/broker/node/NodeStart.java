@@ -83,6 +83,7 @@ public final class NodeStart {
 
     /** Empty until the data folders are open, and if the node is no broker. */
     private Optional<BrokerRole> broker = Optional.empty();
+
     private Optional<PortSecurity> consoleSecurity = Optional.empty();
 
     /** Empty if the settings name no plug-in. */
@@ -291,9 +292,7 @@ public final class NodeStart {
 
     /** Comes before the node is ready. It does not wait for the topic of schemas, which may have no leader. */
     private Optional<String> serveRegistry(Optional<RegistryListener> registry) {
-        return registry.isPresent()
-                ? Optional.of(registry.get().serve(broker.orElseThrow()))
-                : Optional.empty();
+        return registry.isPresent() ? Optional.of(registry.get().serve(broker.orElseThrow())) : Optional.empty();
     }
 
     private void serve(

@@ -115,8 +115,7 @@ final class PluginWiring {
                         address.port(),
                         address.isForBrokers(),
                         address.tls(),
-                        address.logins()
-                                .map(own -> ((SaslLogins) own).with(mechanismsOf(address.name())))))
+                        address.logins().map(own -> ((SaslLogins) own).with(mechanismsOf(address.name())))))
                 .toList();
     }
 

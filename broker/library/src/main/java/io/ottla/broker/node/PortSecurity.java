@@ -8,36 +8,42 @@ import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.observe.web.secure.CertificateLogins;
+import io.ottla.broker.observe.web.secure.ConnectingLogins;
 import io.ottla.broker.observe.web.secure.ListenerLogins;
 import io.ottla.broker.observe.web.secure.SaslPortLogins;
+import io.ottla.broker.peer.client.ClusterClient;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 
 /** The TLS and the logins that an HTTP port takes from a listener. Used on the thread that starts the node. */
 final class PortSecurity {
     private final Node node;
     private final Listener source;
     private final Optional<TlsEndpoint> certified;
+    private final Port port;
     private final boolean namesByCertificate;
 
-    private PortSecurity(Node node, Listener source, Optional<TlsEndpoints> tls, boolean namesByCertificate) {
+    private enum Port {
+        CONSOLE,
+        REGISTRY
+    }
+
+    private PortSecurity(Node node, Port port, Listener source, Optional<TlsEndpoints> tls) {
         this.node = node;
+        this.port = port;
         this.source = source;
         this.certified = tls.isPresent() ? tls.get().of(source.name()) : Optional.empty();
-        this.namesByCertificate = namesByCertificate;
+        // The registry follows a later change of ssl.client.auth. The console decides at its start if it has users.
+        this.namesByCertificate = source.securityProtocol() == SecurityProtocol.SSL
+                && (port == Port.REGISTRY || certified.orElseThrow().clientAuth() != TlsSettings.ClientAuth.NONE);
     }
 
-    /** The registry follows {@code ssl.client.auth} when that changes while the broker runs. */
     static PortSecurity ofRegistry(Node node, Optional<TlsEndpoints> tls) {
-        Listener source = node.settings().schemasSource();
-        return new PortSecurity(node, source, tls, source.securityProtocol() == SecurityProtocol.SSL);
+        return new PortSecurity(node, Port.REGISTRY, node.settings().schemasSource(), tls);
     }
 
-    /** The console has users only if its listener asks for certificates at the start. */
     static PortSecurity ofConsole(Node node, Optional<TlsEndpoints> tls) {
-        Listener source = node.settings().consoleSource();
-        boolean asks = source.securityProtocol() == SecurityProtocol.SSL
-                && tls.orElseThrow().of(source.name()).orElseThrow().clientAuth() != TlsSettings.ClientAuth.NONE;
-        return new PortSecurity(node, source, tls, asks);
+        return new PortSecurity(node, Port.CONSOLE, node.settings().consoleSource(), tls);
     }
 
     Listener source() {
@@ -61,12 +67,22 @@ final class PortSecurity {
 
     /** Returns empty unless the port {@link #hasLogins}. */
     Optional<ListenerLogins> logins(NetworkWiring network) {
+        Optional<ListenerLogins> logins = loginsOfListener(network);
+        if (port == Port.REGISTRY || !(namesByCertificate || demandsCertificates())) {
+            return logins;
+        }
+        var home = new ClusterClient.Home(node.id(), network.ownAddress(source.name()), new LongAdder(), tls());
+        return Optional.of(new ConnectingLogins(logins.orElseThrow(), home));
+    }
+
+    private boolean demandsCertificates() {
+        return certified.isPresent() && certified.get().clientAuth() == TlsSettings.ClientAuth.REQUIRED;
+    }
+
+    private Optional<ListenerLogins> loginsOfListener(NetworkWiring network) {
         if (source.security() instanceof Security.Sasl sasl) {
             var listener = new SaslPortLogins.Source(
-                    source.name(),
-                    sasl.logins(),
-                    network.loginTrial(source.name()),
-                    certified.isPresent() && certified.get().clientAuth() == TlsSettings.ClientAuth.REQUIRED);
+                    source.name(), sasl.logins(), network.loginTrial(source.name()), demandsCertificates());
             return Optional.of(new SaslPortLogins(
                     listener, () -> network.controller().image().security(), node.refusals(), node.clockMs()));
         }

@@ -74,7 +74,8 @@ final class RegistryListener {
             LOG.warn("Clients send passwords to the schema registry in the clear, and tokens too. Use a listener with"
                     + " SASL_SSL");
         }
-        String url = (tls.isPresent() ? "https://" : "http://") + WebAddress.of(wanted, bound, source, security.certified());
+        String url =
+                (tls.isPresent() ? "https://" : "http://") + WebAddress.of(wanted, bound, source, security.certified());
         LOG.info("The schema registry is at {}", url);
         return url;
     }

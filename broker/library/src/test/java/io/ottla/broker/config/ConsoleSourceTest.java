@@ -45,7 +45,7 @@ class ConsoleSourceTest {
     }
 
     @Test
-    void aListenerThatTheConsoleCannotUseIsPassedOverForAnotherWithLogins() {
+    void aListenerThatNeedsOnlyAPasswordComesFirst() {
         Settings settings = settings("SASL_SSL", "SASL_PLAINTEXT", "PLAINTEXT")
                 .set("listener.name.a.ssl.client.auth", "required")
                 .build();
@@ -54,30 +54,57 @@ class ConsoleSourceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        SSL                | ssl.client.auth                 | listener A has ssl.client.auth=required
-        SSL,PLAINTEXT      | ssl.client.auth                 | listener A has ssl.client.auth=required
-        SSL,SSL            | listener.name.b.ssl.client.auth | listener B has ssl.client.auth=required
-        SASL_SSL,PLAINTEXT | listener.name.a.ssl.client.auth | listener A has ssl.client.auth=required
+        SSL                | ssl.client.auth                 | A
+        SSL,PLAINTEXT      | ssl.client.auth                 | A
+        SSL,SSL            | ssl.client.auth                 | B
+        SSL,SSL            | listener.name.a.ssl.client.auth | A
+        SASL_SSL,PLAINTEXT | listener.name.a.ssl.client.auth | A
         """)
-    void certificatesOfClientsLeaveTheConsoleNoListener(String protocols, String key, String why) {
-        assertThatThrownBy(() ->
-                        settings(protocols.split(",")).set(key, "required").build())
-                .isInstanceOf(SettingsException.class)
-                .hasMessage("wrong value for ottla.console.listener: \":9405\" (allowed: nothing while " + why
-                        + ", since the console cannot ask browsers for certificates)");
+    void theConsoleIsNoWayAroundTheCertificatesOfClients(String protocols, String key, String name) {
+        Settings settings = settings(protocols.split(",")).set(key, "required").build();
+
+        assertThat(settings.consoleSource().name()).isEqualTo(name);
+    }
+
+    private static Settings.Builder withTokensAtA(String... protocols) {
+        return settings(protocols)
+                .set("listener.name.a.sasl.enabled.mechanisms", "OAUTHBEARER")
+                .set(
+                        "listener.name.a.oauthbearer.sasl.server.callback.handler.class",
+                        "org.apache.kafka.common.security.oauthbearer.internals.unsecured"
+                                + ".OAuthBearerUnsecuredValidatorCallbackHandler");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PLAINTEXT, A", "SSL, A", "SASL_PLAINTEXT, B"})
+    void tokensComeAfterPasswordsAndBeforeNoLogin(String ofB, String name) {
+        assertThat(withTokensAtA("SASL_SSL", ofB).build().consoleSource().name())
+                .isEqualTo(name);
     }
 
     @Test
-    void loginsWithoutPasswordsLeaveTheConsoleNoListener() {
-        assertThatThrownBy(() -> settings("SASL_SSL", "PLAINTEXT")
-                        .set("sasl.enabled.mechanisms", "OAUTHBEARER")
-                        .set(
-                                "listener.name.a.oauthbearer.sasl.server.callback.handler.class",
-                                "org.apache.kafka.common.security.oauthbearer.internals.unsecured"
-                                        + ".OAuthBearerUnsecuredValidatorCallbackHandler")
-                        .build())
+    void theSettingsMayNameTheListener() {
+        Settings settings = withTokensAtA("SASL_SSL", "SASL_SSL")
+                .set("ottla.console.logins.listener", "a")
+                .build();
+
+        assertThat(settings.consoleSource().name()).isEqualTo("A");
+        assertThat(settings.schemasSource().name()).isEqualTo("B");
+    }
+
+    @Test
+    void anUnknownListenerIsRefused() {
+        assertThatThrownBy(settings("SASL_SSL", "SSL").set("ottla.console.logins.listener", "C")::build)
                 .isInstanceOf(SettingsException.class)
-                .hasMessage("wrong value for ottla.console.listener: \":9405\" (allowed: nothing while listener A has"
-                        + " only logins by OAUTHBEARER, since the console needs SCRAM or PLAIN)");
+                .hasMessageContainingAll("ottla.console.logins.listener", "listeners: A, B");
+    }
+
+    @Test
+    void aPrincipalBuilderMustNotSeeTheNodesCertificateBesideAUsersLogin() {
+        Settings.Builder settings = settings("SASL_SSL", "PLAINTEXT")
+                .set("listener.name.a.ssl.client.auth", "required")
+                .set("principal.builder.class", ConsoleSourceTest.class.getName());
+
+        assertThatThrownBy(settings::build).hasMessageContainingAll("ottla.console.listener", "a principal builder");
     }
 }

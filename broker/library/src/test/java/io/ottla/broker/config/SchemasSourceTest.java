@@ -1,7 +1,6 @@
 package io.ottla.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +35,7 @@ class SchemasSourceTest {
     @ParameterizedTest
     @CsvSource({"PLAINTEXT, SSL, b", "SSL, PLAINTEXT, a", "SSL, SSL, b"})
     void theRegistryIsNoWayAroundTheCertificatesOfClients(String ofA, String ofB, String withCertificates) {
-        assertThatThrownBy(settings(ofA, ofB, withCertificates)::build)
-                .hasMessageContainingAll("ottla.schemas.listener", "ssl.client.auth=required");
+        assertThat(settings(ofA, ofB, withCertificates).build().schemasSource().name())
+                .isEqualToIgnoringCase(withCertificates);
     }
 }

@@ -62,7 +62,10 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
         if (session.isPresent()) {
             connection.begin(session.get());
             if (!session.get().equals(Session.ANONYMOUS)) {
-                connection.info().attachments().put(CertificateHandover.class, new CertificateHandover(tls, connection));
+                connection
+                        .info()
+                        .attachments()
+                        .put(CertificateHandover.class, new CertificateHandover(tls, connection));
             }
         } else {
             isOver = true;

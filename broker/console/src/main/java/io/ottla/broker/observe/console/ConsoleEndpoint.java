@@ -185,9 +185,8 @@ public final class ConsoleEndpoint implements AutoCloseable {
                     allowed == Writes.ADMIN ? "passwords, rights, settings and offsets" : "settings and offsets");
         }
         ClusterClient.Home known = new ClusterClient.Home(brokerId, listener, new LongAdder(), tls);
-        Optional<Entrance> entrance =
-                logins.map(taken -> new Entrance(
-                taken.ofListener(), taken.security(), known, this::newApi, server.requestsMax(), clockMs));
+        Optional<Entrance> entrance = logins.map(taken ->
+                new Entrance(taken.ofListener(), taken.security(), known, this::newApi, server.requestsMax(), clockMs));
         entrance.ifPresent(made -> server.threads().execute(made::keepSweeping));
         serving.finish(new Serving(
                 known, own, allowed, entrance, new Copies(Runtime.getRuntime().maxMemory(), stateBytes)));

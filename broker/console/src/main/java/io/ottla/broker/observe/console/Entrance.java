@@ -139,7 +139,8 @@ final class Entrance {
 
     /** The session comes first, since a proxy may send a login of its own by HTTP Basic. */
     private Proof proofOf(HttpExchange exchange, Optional<Session> session) throws Refusal {
-        Optional<Proof> shown = logins.takesCertificates() || hasBasic(exchange) ? logins.proofOf(exchange) : Optional.empty();
+        Optional<Proof> shown =
+                logins.takesCertificates() || hasBasic(exchange) ? logins.proofOf(exchange) : Optional.empty();
         return session.flatMap(open -> Proof.inHeader(open.authorization()))
                 .or(() -> shown)
                 .orElseThrow(() -> new Refusal(Refusal.UNAUTHORIZED, "log in with " + logins.wanted()));

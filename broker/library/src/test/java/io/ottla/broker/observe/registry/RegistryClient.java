@@ -34,6 +34,10 @@ public record RegistryClient(String url, HttpClient http, List<String> headers) 
         return with("Authorization", "Basic " + Base64.getEncoder().encodeToString(both));
     }
 
+    public RegistryClient withToken(String token) {
+        return with("Authorization", "Bearer " + token);
+    }
+
     public HttpResponse<String> exchange(String method, String path, String body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path))
                 .version(HttpClient.Version.HTTP_1_1)

@@ -155,9 +155,10 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
             return socket -> socket;
         }
         TlsSockets tls = home.tls().get();
-        TlsSockets.Shown shown = home.visitor().filter(Visitor::needsNodeCertificate).isPresent()
-                ? TlsSockets.Shown.OWN_CERTIFICATE
-                : TlsSockets.Shown.NOTHING;
+        TlsSockets.Shown shown =
+                home.visitor().filter(Visitor::needsNodeCertificate).isPresent()
+                        ? TlsSockets.Shown.OWN_CERTIFICATE
+                        : TlsSockets.Shown.NOTHING;
         return address.equals(home.address())
                 ? socket -> tls.toSelf(socket, shown)
                 : socket -> tls.toNode(socket, address.getHostString(), shown);

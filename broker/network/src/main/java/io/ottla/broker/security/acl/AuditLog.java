@@ -119,6 +119,7 @@ final class AuditLog {
             return "";
         }
         String first = names.stream().limit(GROUPS_MAX).map(LogText::printable).collect(Collectors.joining(", "));
-        return "; its groups are " + first + (names.size() > GROUPS_MAX ? " and " + (names.size() - GROUPS_MAX) + " more" : "");
+        return "; its groups are " + first
+                + (names.size() > GROUPS_MAX ? " and " + (names.size() - GROUPS_MAX) + " more" : "");
     }
 }

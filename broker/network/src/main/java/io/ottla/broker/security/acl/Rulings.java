@@ -31,7 +31,12 @@ final class Rulings {
      * @param groups the fingerprint of the client's groups. Their names could take far more memory than the ruling
      */
     record Question(
-            Principal principal, String groups, InetAddress address, Operation operation, ResourceKind kind, String name)
+            Principal principal,
+            String groups,
+            InetAddress address,
+            Operation operation,
+            ResourceKind kind,
+            String name)
             implements Comparable<Question> {
         Question(Principal client, InetAddress address, Operation operation, ResourceKind kind, String name) {
             this(

@@ -47,7 +47,8 @@ public final class LoginTrial {
     public Accepted run(ClientLogin login, ConnectionInfo client) throws LoginException, InterruptedException {
         SaslSession session = new SaslSession(settings, servers);
         if (!session.begin(login.mechanism().saslName(), false, 0)) {
-            throw new LoginException("the listener has no logins by " + login.mechanism().saslName());
+            throw new LoginException(
+                    "the listener has no logins by " + login.mechanism().saslName());
         }
         Step last = exchange(login.client(random), session);
         if (last instanceof Step.LoggedIn done) {

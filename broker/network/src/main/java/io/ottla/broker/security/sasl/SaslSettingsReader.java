@@ -114,9 +114,8 @@ public final class SaslSettingsReader {
     private void refusePluginsBesideGroups() {
         boolean hasOtherAuthorizer = AccessKeys.policy(given).isPresent()
                 && AccessKeys.standardPolicy(given).isEmpty();
-        Optional<String> plugin = hasOtherAuthorizer
-                ? Optional.of("authorizer.class.name")
-                : classes.server(SaslMechanism.OAUTHBEARER);
+        Optional<String> plugin =
+                hasOtherAuthorizer ? Optional.of("authorizer.class.name") : classes.server(SaslMechanism.OAUTHBEARER);
         if (plugin.isPresent()) {
             throw new WrongKeyException(
                     keyOf(GROUPS_CLAIM),

@@ -103,9 +103,9 @@ public final class EnvelopeHandler implements ApiHandler<OpenedEnvelope, Envelop
 
     @Override
     public void handle(RequestContext context, OpenedEnvelope request, Responder<EnvelopeResponse> responder) {
-        Optional<Principal> principal =
-                principal(context.principal(), request.envelope().requestPrincipal())
-                        .flatMap(user -> UserGroupsField.in(request.envelope()).map(user::in));
+        Optional<Principal> principal = principal(
+                        context.principal(), request.envelope().requestPrincipal())
+                .flatMap(user -> UserGroupsField.in(request.envelope()).map(user::in));
         Optional<InetAddress> client = address(request.envelope().clientHostAddress());
         if (principal.isEmpty()) {
             responder.send(failed(ErrorCode.PRINCIPAL_DESERIALIZATION_FAILURE));

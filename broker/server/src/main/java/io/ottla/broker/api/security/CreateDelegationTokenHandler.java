@@ -48,7 +48,8 @@ final class CreateDelegationTokenHandler
         Principal owner = owner(context, request);
         // A client that may not use tokens passes here, and gets the error from refusal().
         return Permit.of(
-                (owner.equals(context.principal()) && context.principal().groups().isEmpty())
+                (owner.equals(context.principal())
+                                && context.principal().groups().isEmpty())
                         || TokenRequests.refusal(context.principal()) != ErrorCode.NONE
                         || context.access().may(Operation.CREATE_TOKENS, ResourceKind.USER, owner.toString()),
                 ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED);

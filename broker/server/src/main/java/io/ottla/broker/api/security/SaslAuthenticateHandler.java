@@ -39,7 +39,8 @@ final class SaslAuthenticateHandler implements ApiHandler<SaslAuthenticateReques
             RequestContext context, SaslAuthenticateRequest request, Responder<SaslAuthenticateResponse> responder) {
         if (!HandoverField.isIn(request)) {
             responder.send(failed(ErrorCode.ILLEGAL_SASL_STATE, "No login was begun on this connection"));
-        } else if (context.access().may(Operation.CLUSTER_ACTION) && context.access().may(Operation.ALTER)) {
+        } else if (context.access().may(Operation.CLUSTER_ACTION)
+                && context.access().may(Operation.ALTER)) {
             responder.offload(() -> responder.send(handOver(context, request)));
         } else {
             responder.send(failed(
@@ -49,7 +50,8 @@ final class SaslAuthenticateHandler implements ApiHandler<SaslAuthenticateReques
     }
 
     private static SaslAuthenticateResponse handOver(RequestContext context, SaslAuthenticateRequest request) {
-        Optional<CertificateHandover> handover = context.connection().attachments().find(CertificateHandover.class);
+        Optional<CertificateHandover> handover =
+                context.connection().attachments().find(CertificateHandover.class);
         if (handover.isEmpty()) {
             return failed(ErrorCode.SASL_AUTHENTICATION_FAILED, "no certificate names the client of this connection");
         }

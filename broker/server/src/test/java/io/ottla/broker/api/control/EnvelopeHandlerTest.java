@@ -7,6 +7,7 @@ import io.ottla.broker.api.DecidingController;
 import io.ottla.broker.api.quorum.DescribeQuorumHandler;
 import io.ottla.broker.api.quorum.RaftHandler;
 import io.ottla.broker.api.topic.CreateTopicsHandler;
+import io.ottla.broker.control.link.UserGroupsField;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Calls;
 import io.ottla.broker.dispatch.ElementCost;
@@ -16,15 +17,18 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.controller.QuorumInfo;
+import io.ottla.controller.access.UserGroups;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.header.HeaderVersions;
 import io.ottla.wire.header.RequestHeader;
 import io.ottla.wire.io.Encoder;
 import io.ottla.wire.io.ErrorSink;
+import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.io.TooManyElements;
 import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.CreateTopicsRequest;
@@ -118,6 +122,24 @@ class EnvelopeHandlerTest {
         assertThat(context.principal()).isEqualTo(new Principal("User", "alice"));
         assertThat(context.connection().remote().getAddress().getAddress()).isEqualTo(CLIENT);
         assertThat(context.clientId()).isEqualTo("test");
+    }
+
+    @Test
+    void theClientKeepsTheGroupsOfItsToken() {
+        UserGroups groups = UserGroups.of(List.of("payments", "", "ä".repeat(UserGroups.NAME_CHARS_MAX)));
+
+        call(envelope(newTopic()).unknownTaggedFields(UserGroupsField.of(groups)));
+        call(envelope(newTopic()));
+
+        assertThat(contexts).map(context -> context.principal().groups()).containsExactly(groups, UserGroups.NONE);
+    }
+
+    @Test
+    void damagedGroupsAreRefused() {
+        var truncated = new RawTaggedField(PrivateTags.USER_GROUPS, new byte[] {0, 9, 'a'});
+
+        assertThat(error(envelope(newTopic()).unknownTaggedFields(List.of(truncated))))
+                .isEqualTo(ErrorCode.PRINCIPAL_DESERIALIZATION_FAILURE);
     }
 
     @Test

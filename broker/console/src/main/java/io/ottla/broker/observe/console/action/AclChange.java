@@ -132,7 +132,10 @@ record AclChange(ClusterClient client, Optional<AccessPolicy> policy) implements
     private List<String> warnings(Edit edit, Set<Acl> present, AccessPolicy rules) {
         String user = new Operator(client).name();
         String host = client.home().address().getAddress().getHostAddress();
-        Standing own = Standing.of(Asker.at("User:" + user, host).in(client.home().session().principal().groups()), rules);
+        Standing own = Standing.of(
+                Asker.at("User:" + user, host)
+                        .in(client.home().session().principal().groups()),
+                rules);
         AclRisks risks = AclRisks.ofEdit(edit.added(), edit.removed(), List.copyOf(present));
         List<String> warnings = new ArrayList<>();
         if (risks.endsInLockoutOf(own)) {

@@ -22,7 +22,7 @@ public interface ListenerLogins {
      *
      * @param from the address of the HTTP client, for the log
      * @throws RefusedLoginException if the listener refuses the proof. The user may read the message
-     * @throws IOException if the thread is interrupted
+     * @throws IOException if the proof cannot be checked at the moment
      */
     Visitor check(Proof proof, InetSocketAddress from) throws IOException;
 

@@ -13,7 +13,8 @@ public sealed interface Proof {
     static Optional<Proof> inHeader(String authorization) {
         String bearer = "Bearer ";
         if (authorization != null && authorization.regionMatches(true, 0, bearer, 0, bearer.length())) {
-            return Optional.of(new Token(authorization.substring(bearer.length()).strip()));
+            return Optional.of(
+                    new Token(authorization.substring(bearer.length()).strip()));
         }
         return BasicCredentials.read(authorization).map(Password::new);
     }

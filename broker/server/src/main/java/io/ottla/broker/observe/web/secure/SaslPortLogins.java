@@ -69,7 +69,8 @@ public final class SaslPortLogins implements ListenerLogins {
                 long expiresMs = accepted.lifeMs() == 0 ? Visitor.NEVER : beganMs + accepted.lifeMs();
                 return Visitor.loggedIn(accepted.session(), expiresMs, login, source.demandsCertificates());
             } catch (LoginException refused) {
-                // The user may have another password for the next mechanism. The mechanism would show if the user exists.
+                // The user may have another password for the next mechanism. The mechanism would show if the user
+                // exists.
                 refusal = proof instanceof Proof.Password
                         ? "Authentication failed: the user name or the password is wrong"
                         : refused.getMessage();
