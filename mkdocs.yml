@@ -33,6 +33,7 @@ nav:
       - Performance: performance.md
       - Limits and memory: limits.md
   - Write applications:
+      - Producers and consumers: applications.md
       - Read and write records: records.md
       - Testing: testing.md
       - Test control: test-control.md
