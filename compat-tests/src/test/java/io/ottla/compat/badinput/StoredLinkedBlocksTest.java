@@ -156,7 +156,7 @@ class StoredLinkedBlocksTest {
 
     private static List<String> commandsOfTheManual() throws IOException {
         return Files.readAllLines(Installation.root().resolve("docs/upgrade.md")).stream()
-                .dropWhile(line -> !line.equals("#### Pass an LZ4 batch that stops consumers"))
+                .dropWhile(line -> !line.equals("### Pass an LZ4 batch that stops consumers"))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("#"))
                 .map(String::strip)
