@@ -83,7 +83,7 @@ UNDER_WINE = "examples.orders.* examples.bugs.* disk.RenameDuringUse"
 PATHS_OF_PARTS = {
     "parts/image": "package/image/build package/image/parts package/image/root/* compat-tests/image/*",
     "parts/packages": """package/build package/debian/* package/install package/server.properties package/release
-        package/bill.jq package/test package/try*""",
+        package/bill.jq package/readme package/test package/try*""",
     "parts/users-projects": """junit/ottla-junit/* junit/ottla-junit-spring/*
         junit/projects/oldest-versions/* junit/projects/spring-boot-3/* junit/projects/src/*""",
     "parts/console": "broker/console/src/main/resources/* compat-tests/console/*",
