@@ -35,7 +35,7 @@ class TutorialCases {
 
     /** The lines that the page says it leaves out. Those on progress are indented, as only the list of nodes is too. */
     private static final Pattern LEFT_OUT = Pattern.compile(
-            "^([\\d-]+ [\\d:.]+ )?(INFO|WARN) |^ottla: (building|preparing) |^  (?!node )[a-z]|\\(KIP-848\\)");
+            "^([\\d-]+ [\\d:.]+ )?(INFO|WARN) |^ottla: (building|preparing|finishing) |^  (?!node )[a-z]|\\(KIP-848\\)");
 
     private static final Pattern VARYING = Pattern.compile(String.join(
             "|",
