@@ -5,6 +5,7 @@ import io.ottla.bench.load.LoadReport;
 import io.ottla.bench.load.LoadRun;
 import io.ottla.compat.process.Target;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,9 +20,15 @@ import org.apache.kafka.common.TopicPartition;
 final class TieredLog implements AutoCloseable {
     private static final TopicPartition NAME = new TopicPartition("tiered", 0);
     private static final int SEGMENTS = 20;
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final Target leader;
     private final Admin admin;
+
+    private interface Condition {
+        boolean holds() throws InterruptedException, ExecutionException;
+    }
 
     TieredLog(Cluster cluster) {
         leader = cluster.nodes().getFirst();
@@ -41,7 +48,7 @@ final class TieredLog implements AutoCloseable {
                 .all()
                 .get();
         var unused = load("--seconds=0 --warm-up=0 --batch=16384 --fill=" + megabytes);
-        MovedTopic.await("the uploads", () -> offset(OffsetSpec.earliestLocal()) == offset(OffsetSpec.latest()));
+        await("the uploads", () -> offset(OffsetSpec.earliestLocal()) == offset(OffsetSpec.latest()));
     }
 
     /** Reads the partition again and again, by fetches of 1 MiB. */
@@ -62,7 +69,7 @@ final class TieredLog implements AutoCloseable {
         admin.alterPartitionReassignments(Map.of(NAME, Optional.of(new NewPartitionReassignment(List.of(1, 2)))))
                 .all()
                 .get();
-        MovedTopic.await(
+        await(
                 "the new replica",
                 () -> admin.listPartitionReassignments().reassignments().get().isEmpty());
         return (System.nanoTime() - beganNanos) / 1e9;
@@ -78,6 +85,16 @@ final class TieredLog implements AutoCloseable {
     private LoadReport load(String options) throws IOException, InterruptedException {
         return LoadRun.of(LoadOptions.parse(
                 ("--broker=" + leader.bootstrap() + " --topic=" + NAME.topic() + " " + options).split(" ", -1)));
+    }
+
+    private static void await(String what, Condition condition) throws InterruptedException, ExecutionException {
+        long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
+        while (!condition.holds()) {
+            if (System.nanoTime() - deadlineNanos > 0) {
+                throw new IllegalStateException("waited in vain for " + what);
+            }
+            Thread.sleep(POLL);
+        }
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
- * Sends a list of requests again and again on one connection, to measure how a broker handles heartbeats and commits.
+ * Sends a list of requests again and again on one connection, to measure how a broker handles commits.
  * All requests must have the same size, because {@link #patch} overwrites a copy of the first request with the next
  * one.
  */

@@ -6,7 +6,6 @@ import io.ottla.bench.load.Lane;
 import io.ottla.bench.load.Tally;
 import io.ottla.bench.load.Worker;
 import io.ottla.bench.proc.CompilerUsage;
-import io.ottla.bench.turns.Undisturbed;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -36,23 +35,8 @@ public final class SteadyRate {
     /** The CPU time that the broker needs for a request without its JIT compilers, the latency, and the rate that was reached. */
     public record Cost(double cpuMicros, double p50Ms, double p99Ms, double perSecond) {}
 
-    /** Takes the measurement while the requests flow. */
-    private interface Sampling<T> {
-        T take(Tally tally) throws IOException, InterruptedException;
-    }
-
     /** Opens a connection for each conversation, sends its requests, and measures them. */
-    Undisturbed<Cost> measure(List<? extends Conversation> conversations) throws IOException, InterruptedException {
-        return send(conversations, tally -> Undisturbed.of(() -> sample(tally)));
-    }
-
-    /** Like {@link #measure}, but a disturbed measurement counts too. */
-    Cost measureOnce(List<? extends Conversation> conversations) throws IOException, InterruptedException {
-        return send(conversations, this::sample);
-    }
-
-    private <T> T send(List<? extends Conversation> conversations, Sampling<T> sampling)
-            throws IOException, InterruptedException {
+    Cost measure(List<? extends Conversation> conversations) throws IOException, InterruptedException {
         Tally tally = new Tally();
         List<Lane> lanes = new ArrayList<>();
         for (Conversation conversation : conversations) {
@@ -61,7 +45,7 @@ public final class SteadyRate {
         try (Worker worker = new Worker(lanes, tally, new Tally(), rate)) {
             worker.start();
             Thread.sleep(warmUpMs);
-            T cost = sampling.take(tally);
+            Cost cost = sample(tally);
             worker.drain();
             if (tally.firstError() != null) {
                 throw new IllegalStateException(

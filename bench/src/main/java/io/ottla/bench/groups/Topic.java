@@ -1,4 +1,4 @@
 package io.ottla.bench.groups;
 
-/** A topic that a group subscribes to. */
+/** A topic for which groups commit offsets. */
 record Topic(String name, int partitions) {}

@@ -36,14 +36,6 @@ public record Limits(
     private static final int ROUND_TRIPS = 50_000;
     private static final double NANOS_PER_MS = 1e6;
 
-    /** Measures and prints the limits: {@code bench/limits [folder]}. The folder is for temporary files. */
-    public static void main(String[] arguments) throws IOException {
-        Path folder = Path.of(arguments.length > 0 ? arguments[0] : System.getProperty("java.io.tmpdir"));
-        try (FullMemory memory = new FullMemory(folder)) {
-            System.out.println(measure(folder, memory));
-        }
-    }
-
     /**
      * Measures all limits. Each measurement is made twice. The first one only warms up.
      *

@@ -1,2 +1,0 @@
-/** The program of {@code bench/reset}. */
-package io.ottla.bench.reset;
