@@ -70,6 +70,7 @@ nav:
       - JMX: jmx.md
       - Client metrics: client-metrics.md
       - Hot partitions: hot-partitions.md
+      - Traffic by user: traffic.md
   - Repair it:
       - Clients that fail: clients.md
       - Recovery: recovery.md

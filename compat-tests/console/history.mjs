@@ -1,6 +1,7 @@
 // The cases of pages.mjs about graphs and the colours of JSON.
 
 import { deepStrictEqual, match, ok, strictEqual } from 'node:assert'
+import kafkajs from 'kafkajs'
 import { inventHistory, shopTraffic } from './invented.mjs'
 import { UGLY } from './load.mjs'
 
@@ -75,12 +76,38 @@ async function jsonHasColours (page) {
   strictEqual(await page.locator('main h2').filter({ visible: true }).first().textContent(), 'Messages')
 }
 
-export const historyCases = (onPage, fits) => ({
+const MARKUP_ID = '<b>a&b</b>/..?x#'
+
+async function trafficLeadsToAClient (page, fits, bootstrap) {
+  const admin = new kafkajs.Kafka({ clientId: MARKUP_ID, brokers: [bootstrap], logLevel: kafkajs.logLevel.NOTHING }).admin()
+  await admin.connect()
+  await admin.listTopics()
+  await admin.disconnect()
+  await page.getByRole('link', { name: 'Traffic', exact: true }).click()
+  const client = page.getByRole('link', { name: MARKUP_ID })
+  await client.waitFor({ timeout: 5 * MINUTE_MS })
+  await fits(page, 'traffic')
+  await client.click()
+  await page.locator('main h1', { hasText: `Traffic of client ${MARKUP_ID}` }).waitFor()
+  deepStrictEqual(await page.locator('.history figcaption > :first-child').allTextContents(), ['Bytes in', 'Bytes out', 'Requests', 'Throttled'])
+  await page.getByRole('link', { name: 'ANONYMOUS' }).click()
+  await page.locator('main h1', { hasText: 'Traffic of user ANONYMOUS' }).waitFor()
+  await reads(page, /[1-9].* requests\/s/)
+  await fits(page, 'traffic-user')
+
+  await page.getByRole('link', { name: 'Topics', exact: true }).click()
+  await page.getByRole('button', { name: 'Find hot keys' }).click()
+  await page.locator('.heat').getByText('User ANONYMOUS').waitFor()
+  await fits(page, 'traffic-hot', '.heat')
+}
+
+export const historyCases = (onPage, fits, bootstrap) => ({
   'a topic gets a history of its traffic': onPage('#/topics/orders', async page => {
     await page.locator('.history .reading', { hasText: /[1-9].* records\/s/ }).waitFor({ timeout: 5 * MINUTE_MS })
     await page.getByText('when this broker started').waitFor()
     await fits(page, 'history-new', '.history')
   }),
+  'the traffic leads to the graphs of a client and of its user': onPage('#/', page => trafficLeadsToAClient(page, fits, bootstrap)),
   'a graph has axes and gaps, and tells its values to keys, a mouse and a finger': onPage('#/groups/billing', page => pointAtValues(page, fits)),
   'the graphs of the cluster share the pointer, and fit': onPage('#/', page => graphsFit(page, fits, 'history-cluster')),
   'the graphs of a topic share the pointer, and fit': onPage('#/topics/quiet-5', page => graphsFit(page, fits, 'history-topic')),

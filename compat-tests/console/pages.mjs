@@ -20,7 +20,7 @@ const CHOSEN = new RegExp(process.env.CASES ?? '')
 const QUIET_TOPICS = 150
 const PAGES = { now: '#/', topics: '#/topics', topic: '#/topics/orders', ugly: '#/topics/ugly', groups: '#/groups', group: '#/groups/shipping', access: '#/access', cluster: '#/cluster' }
 
-const broker = await startBroker(['--set', 'ottla.schemas.listener=:0'])
+const broker = await startBroker(['--set', 'ottla.schemas.listener=:0', '--set', 'ottla.traffic.accounting.enable=true'])
 const load = await startLoad(broker.bootstrap, QUIET_TOPICS)
 const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: ['--no-sandbox'] })
 let failures = 0
@@ -166,7 +166,7 @@ waiting.push(check('messages arrive by themselves, but not while one is being re
 waiting.push(...Object.entries(actionCases(load, onPage, fits)).map(([name, run]) => check(name, run)))
 
 waiting.push((async () => {
-  for (const [name, run] of Object.entries(historyCases(onPage, fits))) await check(name, run)
+  for (const [name, run] of Object.entries(historyCases(onPage, fits, broker.bootstrap))) await check(name, run)
 })())
 
 await check('all pages are reached by the keyboard alone', onPage('#/', async page => {

@@ -6,6 +6,7 @@ import io.ottla.compat.Installation;
 import io.ottla.compat.process.NodeSecurity;
 import io.ottla.compat.process.OttlaProcess;
 import io.ottla.compat.process.ProcessCluster;
+import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
 import java.net.URI;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +72,7 @@ class ConsoleHistoryTest {
                     "history",
                     "recordsPerS",
                     rates -> sum(rates) > 2 * sum(points("node", ORDERS_HISTORY, "recordsPerS")));
+            eachUserSeesTheTrafficThatTheRightsAllow();
             hiddenTopicsAreInNoSum(admin);
             aMoveIsNoTrafficAndNoGrowth(admin);
             aDeadLeaderLeavesAGap(cluster);
@@ -82,7 +85,8 @@ class ConsoleHistoryTest {
                 "security.inter.broker.protocol", "SASL_PLAINTEXT",
                 "sasl.mechanism.inter.broker.protocol", "PLAIN",
                 "sasl.enabled.mechanisms", "PLAIN",
-                "listener.name.sasl_plaintext.plain.sasl.jaas.config", LOGIN + " user_node=node user_ann=ann;",
+                "listener.name.sasl_plaintext.plain.sasl.jaas.config",
+                        LOGIN + " user_node=node user_ann=ann user_bob=bob;",
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users", "User:node;User:ANONYMOUS");
         Map<String, Object> ofClients = Map.of(
@@ -93,9 +97,29 @@ class ConsoleHistoryTest {
                 .replicated()
                 .set("offsets.topic.num.partitions", "1")
                 .security(new NodeSecurity("SASL_PLAINTEXT", ofNodes, ofClients, List.of()))
-                .configure(node -> node.nodeId() == 1 ? node.with("ottla.console.listener", console) : node)
+                .configure(this::configured)
                 .program(node -> new OttlaProcess(node, Installation.ottlaHome(), options))
                 .start();
+    }
+
+    /** Broker 1 does not count the traffic of users, like a broker of an earlier release. */
+    private TargetSettings configured(TargetSettings node) {
+        return node.nodeId() == 1
+                ? node.with("ottla.console.listener", console)
+                : node.with("ottla.traffic.accounting.enable", "true");
+    }
+
+    /** The user bob has no rights. His only traffic is that of his console, which asks for his groups. */
+    private void eachUserSeesTheTrafficThatTheRightsAllow() {
+        await("ann", "users/node/history?client=writer", "receivedBytesPerS", rates -> sum(rates) > 530 * 8);
+        assertThat(get("ann", "traffic").body()).contains("\"client\":\"writer\"", "\"missingBrokers\":[1]");
+
+        Await.until(PATIENCE, () -> "the traffic of bob", () -> {
+            get("bob", "groups");
+            return get("bob", "traffic").body().contains("\"user\":\"bob\"");
+        });
+        assertThat(get("bob", "traffic").body()).doesNotContain("node", "writer", "ann");
+        assertThat(get("bob", "users/node/history").statusCode()).isEqualTo(403);
     }
 
     /** The user ann may describe the cluster, the group, and all topics but wages. */
@@ -110,7 +134,9 @@ class ConsoleHistoryTest {
         admin.createTopics(List.of(topic(ORDERS, 2), topic(WAGES, 3))).all().get();
         await("node", "topics/wages/history", "recordsPerS", rates -> rates.getLast() == 0);
         await("node", ORDERS_HISTORY, "recordsPerS", rates -> rates.getLast() == 0);
-        try (var producer = new KafkaProducer<>(cluster.connection(), new StringSerializer(), new StringSerializer())) {
+        Map<String, Object> writer = new HashMap<>(cluster.connection());
+        writer.put("client.id", "writer");
+        try (var producer = new KafkaProducer<>(writer, new StringSerializer(), new StringSerializer())) {
             for (int index = 0; index < 530; index++) {
                 var unused = producer.send(new ProducerRecord<>(index < 30 ? "orders" : "wages", "a record"));
             }

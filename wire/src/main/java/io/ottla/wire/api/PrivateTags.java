@@ -112,6 +112,10 @@ public final class PrivateTags {
     @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
     public static final int ACTIVITY = 15_070;
 
+    /** Asks a broker for its traffic by user and client id. A response to {@link #ACTIVITY} has this field too. */
+    @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
+    public static final int TRAFFIC_BY_USER = 15_090;
+
     /** Asks what each client has sent to a partition. */
     @CarriedBy({DescribeProducersRequest.class, DescribeProducersResponse.PartitionResponse.class})
     public static final int CLIENT_TRAFFIC = 15_000;

@@ -16,9 +16,10 @@ record Metrics(Map<String, Double> values) {
     private static final String LISTENER = "ottla.metrics.listener";
     private static final int TIMEOUT_MS = 5_000;
 
-    /** These settings with an endpoint on a free port. */
+    /** These settings with an endpoint on a free port, which also shows the traffic of users and clients. */
     static TargetSettings opened(TargetSettings node) {
-        return node.with(LISTENER, node.host() + ":" + FreePorts.pick());
+        return node.with(LISTENER, node.host() + ":" + FreePorts.pick())
+                .with("ottla.traffic.accounting.enable", "true");
     }
 
     static Metrics of(TargetSettings node) throws IOException {

@@ -27,6 +27,9 @@ final class OttlaKeys {
     /** How many of the largest topics and lags have time series of their own in the metrics. */
     static final String METRICS_SERIES_MAX = "ottla.metrics.series.max";
 
+    /** Whether a broker counts the traffic of each user and client id. */
+    static final String TRAFFIC_ACCOUNTING_ENABLE = "ottla.traffic.accounting.enable";
+
     /** The address that serves the console; none unless it is set. */
     static final String CONSOLE_LISTENER = "ottla.console.listener";
 
@@ -90,6 +93,7 @@ final class OttlaKeys {
             DISK_RESERVE_BYTES,
             METRICS_LISTENER,
             METRICS_SERIES_MAX,
+            TRAFFIC_ACCOUNTING_ENABLE,
             CONSOLE_LISTENER,
             SCHEMAS_LISTENER,
             Writes.KEY,
@@ -199,6 +203,20 @@ final class OttlaKeys {
     static long foundingMs(Map<String, String> given) {
         return number(given, RaftTimeouts.FOUNDING_KEY, "a whole number of milliseconds")
                 .orElse(RaftTimeouts.DEFAULTS.foundingMs());
+    }
+
+    static boolean accountsTraffic(Map<String, String> given) {
+        return flag(given, TRAFFIC_ACCOUNTING_ENABLE, false);
+    }
+
+    /** Reads {@code true} or {@code false}. Throws a {@link SettingsException} for any other value. */
+    static boolean flag(Map<String, String> given, String key, boolean byDefault) {
+        String text = given.getOrDefault(key, Boolean.toString(byDefault));
+        return switch (text.strip().toLowerCase(Locale.ROOT)) {
+            case "true" -> true;
+            case "false" -> false;
+            default -> throw SettingsException.wrong(key, text, "true or false");
+        };
     }
 
     static int metricsSeriesMax(Map<String, String> given) {

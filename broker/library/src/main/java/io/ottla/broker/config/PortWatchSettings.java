@@ -27,11 +27,6 @@ public record PortWatchSettings(boolean isEnabled, String brokerListener) {
     }
 
     private static boolean isEnabledBy(Map<String, String> given) {
-        String text = given.getOrDefault(OttlaKeys.PORT_WATCH_ENABLE, "true");
-        return switch (text.strip().toLowerCase(Locale.ROOT)) {
-            case "true" -> true;
-            case "false" -> false;
-            default -> throw SettingsException.wrong(OttlaKeys.PORT_WATCH_ENABLE, text, "true or false");
-        };
+        return OttlaKeys.flag(given, OttlaKeys.PORT_WATCH_ENABLE, true);
     }
 }

@@ -105,6 +105,11 @@ public record Settings(
         return OttlaKeys.declaresResources(configs.given(), node);
     }
 
+    /** True if a broker counts the traffic of each user and client id. */
+    public boolean accountsTraffic() {
+        return OttlaKeys.accountsTraffic(configs.given());
+    }
+
     /** The compressed batches whose records the broker checks. */
     public CompressionCheck compressionCheck() {
         return OttlaKeys.compressionCheck(configs.given());

@@ -197,6 +197,7 @@ final class SettingsReader {
         OttlaKeys.tombstoneHoldMs(given);
         OttlaKeys.journalBytesMax(given);
         OttlaKeys.stateBytesMax(given);
+        OttlaKeys.accountsTraffic(given);
         int metricsSeriesMax = OttlaKeys.metricsSeriesMax(given);
         GroupCoordinatorSettings groups = GroupCoordinatorSettings.of(values, given);
         TransactionCoordinatorSettings transactions = TransactionCoordinatorSettings.of(values, given);

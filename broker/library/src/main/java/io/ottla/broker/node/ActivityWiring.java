@@ -26,7 +26,8 @@ final class ActivityWiring implements Supplier<CompletableFuture<List<RawTaggedF
 
     private Supplier<CompletableFuture<List<RawTaggedField>>> begin(Node node, BrokerRole broker) {
         var lags = broker.groupLags(connections.get());
-        return new OwnActivity(broker.partitions(), lags, node.machine()::steadyMs)::report;
+        var traffic = broker.network().accounting().map(AccountingWiring::newReader);
+        return new OwnActivity(broker.partitions(), lags, traffic, node.machine()::steadyMs)::report;
     }
 
     @Override

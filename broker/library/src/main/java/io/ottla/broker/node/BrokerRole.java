@@ -4,6 +4,7 @@ import io.ottla.broker.api.ResponseCosts;
 import io.ottla.broker.api.discovery.ActivityQuestion;
 import io.ottla.broker.api.discovery.DiscoveryHandlers;
 import io.ottla.broker.api.discovery.GiveUpQuestion;
+import io.ottla.broker.api.discovery.OwnQuestion;
 import io.ottla.broker.api.quorum.QuorumHandlers;
 import io.ottla.broker.control.membership.Membership;
 import io.ottla.broker.control.membership.RegisteredDirs;
@@ -13,6 +14,7 @@ import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.repair.Repairs;
 import io.ottla.broker.data.repair.ReplicaStatus;
 import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.dispatch.quota.ClientQuotas;
 import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.observe.console.Findings;
@@ -178,16 +180,8 @@ final class BrokerRole {
         Handlers handlers = new Handlers(
                 node.settings(), cluster.controller(), cluster.commands(), network.tls(), node.mutations());
         handlers.addDiscovery(network.nodeAddresses(), provision);
-        GiveUpQuestion giveUp = new GiveUpQuestion(this::repairs);
-        ActivityQuestion ofConsoles = new ActivityQuestion(activity);
         handlers.add(DiscoveryHandlers.ofCluster(
-                cluster.controller()::image,
-                network.nodeAddresses(),
-                this::signs,
-                stalls.notices(),
-                mirrors.isPresent()
-                        ? List.of(giveUp, ofConsoles, mirrors.get().question())
-                        : List.of(giveUp, ofConsoles)));
+                cluster.controller()::image, network.nodeAddresses(), this::signs, stalls.notices(), questions()));
         parts.forEach(part -> handlers.add(part.handlers(cluster)));
         handlers.add(quorum.map(QuorumEndpoint::voterHandlers)
                 .orElseGet(() -> QuorumHandlers.forLoneVoter(cluster.controller())));
@@ -197,6 +191,19 @@ final class BrokerRole {
         return handlers.table(cluster.link())
                 .chargedBy(new ResponseCosts(cluster.controller()::image, node.budget()))
                 .namingTopicsBy(id -> partitions().views().current().nameOf(id));
+    }
+
+    private List<OwnQuestion> questions() {
+        List<OwnQuestion> questions = new ArrayList<>();
+        questions.add(new GiveUpQuestion(this::repairs));
+        questions.add(new ActivityQuestion(activity));
+        if (mirrors.isPresent()) {
+            questions.add(mirrors.get().question());
+        }
+        if (network.accounting().isPresent()) {
+            questions.add(network.accounting().get().question());
+        }
+        return List.copyOf(questions);
     }
 
     /** Empty if no other node can join this one. Called after {@link #serve}. */
@@ -248,6 +255,10 @@ final class BrokerRole {
         return new Tiers(
                 tier.tiering().orElseThrow()::snapshot,
                 topic -> partitions().views().current().settingsOf(topic).isTiered());
+    }
+
+    ClientQuotas quotas() {
+        return traffic.quotas();
     }
 
     TierReadWiring tierReads() {

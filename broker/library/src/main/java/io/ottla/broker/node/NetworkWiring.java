@@ -49,6 +49,7 @@ final class NetworkWiring implements BrokerPart {
     private final Shards shards;
     private final List<ListenAddress> wanted;
     private final Server server;
+    private final Optional<AccountingWiring> accounting;
 
     /** Has the credentials for logins. Set before clients are let in. */
     private volatile Controller controller;
@@ -71,6 +72,8 @@ final class NetworkWiring implements BrokerPart {
         this.shards = startShards(node);
         this.wanted = settings.network().toBind(tls, () -> controller.image().security(), node.metrics());
         this.server = openListeners();
+        this.accounting =
+                settings.accountsTraffic() ? Optional.of(new AccountingWiring(node, server)) : Optional.empty();
     }
 
     private static Shards startShards(Node node) {
@@ -154,6 +157,10 @@ final class NetworkWiring implements BrokerPart {
 
     Server server() {
         return server;
+    }
+
+    Optional<AccountingWiring> accounting() {
+        return accounting;
     }
 
     Shards shards() {

@@ -238,6 +238,7 @@ public final class NodeStart {
         if (broker.isPresent()) {
             values.add(broker.get().partitions());
             values.add(broker.get().groupLags());
+            broker.get().network().accounting().ifPresent(accounting -> accounting.addTo(values));
             values.add(new OwnQueues(broker.get().shares()::partitions));
             if (broker.get().tier().tiering().isPresent()) {
                 values.add(

@@ -90,6 +90,7 @@ final class ResolvedSettings {
         return FieldValues.of(
                 settings.metricsListener(),
                 settings.metricsSeriesMax(),
+                settings.accountsTraffic(),
                 settings.consoleListener(),
                 settings.consoleWrites(),
                 settings.schemasListener(),

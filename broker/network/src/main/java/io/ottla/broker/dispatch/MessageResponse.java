@@ -21,6 +21,11 @@ public record MessageResponse(ApiKey key, int version, int correlationId, ApiMes
     }
 
     @Override
+    public int prefixBytes() {
+        return Integer.BYTES + new ResponseHeader().size(HeaderVersions.response(key, version));
+    }
+
+    @Override
     public int externalSize() {
         return message.externalSize(version);
     }

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Carries out the answers of one connection, in the order of their requests. Owned by the connection's I/O loop. Other
- * threads may call only {@link #answered}.
+ * threads may call only {@link #answered} and {@link #countsTraffic}.
  */
 final class AnswerQueue {
     private final Connection connection;
@@ -15,11 +15,22 @@ final class AnswerQueue {
     private final ResponseWriter writer;
     private final AtomicBoolean isScheduled = new AtomicBoolean();
 
+    /** Null unless the server counts traffic. Set before the first request. */
+    private ConnectionTraffic traffic;
+
     AnswerQueue(Connection connection, ConnectionLoop loop, RequestsInFlight inFlight, ResponseWriter writer) {
         this.connection = connection;
         this.loop = loop;
         this.inFlight = inFlight;
         this.writer = writer;
+    }
+
+    void countTraffic(boolean needsLogin) {
+        traffic = new ConnectionTraffic(needsLogin);
+    }
+
+    boolean countsTraffic() {
+        return traffic != null;
     }
 
     /** Tells that one of the requests has been answered. */
@@ -44,12 +55,25 @@ final class AnswerQueue {
             return;
         }
         for (Exchange next = inFlight.takeAnswered(); next != null; next = inFlight.takeAnswered()) {
+            if (traffic != null) {
+                traffic.add(loop.get(), next, sentBytesOf(next));
+            }
             conclude(next.answer());
             next.end();
         }
         if (!connection.isInBurst()) {
             connection.flushAndReadOn();
         }
+    }
+
+    /** A response that another thread has sent already has become {@code Nothing}. */
+    private int sentBytesOf(Exchange exchange) {
+        return switch (exchange.answer()) {
+            case Answer.Send send -> connection.isClosed() ? 0 : exchange.responseBytes();
+            case EncodedResponse encoded -> connection.isClosed() ? 0 : exchange.responseBytes();
+            case Answer.Nothing nothing -> exchange.responseBytes();
+            case Answer.Close close -> 0;
+        };
     }
 
     private void conclude(Answer answer) {
@@ -95,6 +119,9 @@ final class AnswerQueue {
 
     private void mute(int throttleTimeMs) {
         if (throttleTimeMs != 0) {
+            if (traffic != null) {
+                traffic.addPause(throttleTimeMs, System.nanoTime());
+            }
             connection.intake().hold();
             LoopTimers.after(loop.get().eventLoop(), throttleTimeMs, TimeUnit.MILLISECONDS, connection::endHold);
         }

@@ -39,6 +39,10 @@ public final class Exchange {
 
     private Runnable whenNextArrives = () -> {};
     private boolean holdsNext;
+
+    /** Set before {@link #answer}, by the thread that answers. It stays 0 unless the server counts traffic. */
+    private int responseBytes;
+
     private volatile boolean isAnswerNear;
     private volatile boolean hasSocket;
     private volatile Answer answer;
@@ -69,6 +73,14 @@ public final class Exchange {
         clientId = given;
         // The connection's next frame is charged to this sender while it arrives.
         Sender unused = sender();
+    }
+
+    String clientId() {
+        return clientId;
+    }
+
+    int responseBytes() {
+        return responseBytes;
     }
 
     /** Takes the client id from a request that is refused before its header is read. */
@@ -325,6 +337,9 @@ public final class Exchange {
 
     private void send(Answer.Send send) {
         int size = sizeOf(send.body());
+        if (connection.answers().countsTraffic()) {
+            responseBytes = send.body().prefixBytes() + size;
+        }
         DirectSender direct = connection.direct();
         if (LargeResponses.isLarge(send.body(), size)) {
             sendLarge(send, size);

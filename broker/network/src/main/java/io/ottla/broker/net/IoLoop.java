@@ -5,12 +5,15 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.AbstractEventExecutor;
+import io.ottla.broker.metrics.traffic.TrafficReport;
+import io.ottla.broker.metrics.traffic.TrafficTally;
 import io.ottla.broker.net.frame.FrameAssembler;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -61,6 +64,9 @@ final class IoLoop {
      */
     private ByteBuf ownResponseBuffer;
 
+    /** Null unless the server counts traffic. */
+    private TrafficTally traffic;
+
     IoLoop(EventLoop eventLoop, ByteBufAllocator pool) {
         this.eventLoop = eventLoop;
         this.lazily = ((AbstractEventExecutor) eventLoop)::lazyExecute;
@@ -89,6 +95,19 @@ final class IoLoop {
             return ownResponseBuffer.retain().clear();
         }
         return pool.directBuffer(Math.max(bytes, RESPONSE_BUFFER_BYTES));
+    }
+
+    /** The traffic of this loop's connections since the tally was last taken. */
+    TrafficTally traffic() {
+        if (traffic == null) {
+            traffic = new TrafficTally();
+        }
+        return traffic;
+    }
+
+    /** Takes the tally, from any thread. The result never comes if the loop has ended. */
+    CompletableFuture<TrafficReport> takeTraffic() {
+        return CompletableFuture.supplyAsync(() -> traffic().take(), task -> LateTasks.offer(eventLoop, task));
     }
 
     void add(Connection connection) {

@@ -70,6 +70,11 @@ final class IoLoops {
         return group;
     }
 
+    /** The loops that have started. */
+    List<IoLoop> all() {
+        return state.get().loops();
+    }
+
     int serving() {
         return serving;
     }

@@ -70,6 +70,7 @@ public final class NetworkServer implements AutoCloseable {
     private final List<BoundListener> listeners = new ArrayList<>();
     private final AtomicLong nextConnectionId = new AtomicLong();
     private volatile NetworkProbe probe = NetworkProbe.NONE;
+    private volatile boolean countsTraffic;
     private volatile Refusals refusals;
     private boolean hasLogins;
 
@@ -224,6 +225,12 @@ public final class NetworkServer implements AutoCloseable {
     public void reportTo(NetworkProbe given) {
         probe = given;
         loops.forAll(loop -> loop.eventLoop().execute(() -> given.loopRunsOn(Thread.currentThread())));
+    }
+
+    /** Makes the loops count the traffic of each user and client id. Called before {@link #accept}. */
+    public TrafficSource countTraffic() {
+        countsTraffic = true;
+        return () -> loops.all().stream().map(IoLoop::takeTraffic).toList();
     }
 
     /** Begins to accept connections. */
@@ -396,6 +403,9 @@ public final class NetworkServer implements AutoCloseable {
             Connection connection = new Connection(info, channel, context, loop, login);
             if (channel.hasAttr(AcceptGate.CLAIM)) {
                 connection.needPlace(channel.attr(AcceptGate.CLAIM).get());
+            }
+            if (countsTraffic) {
+                connection.answers().countTraffic(login != null);
             }
             probe.connected(listener.name());
             channel.closeFuture().addListener(closed -> {

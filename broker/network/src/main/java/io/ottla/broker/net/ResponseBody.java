@@ -9,6 +9,11 @@ public interface ResponseBody {
     /** The size of the response in bytes, with its record data. The header need not be counted. */
     int size();
 
+    /** The bytes that go out in front of those in {@link #size}: the size itself, and a header. */
+    default int prefixBytes() {
+        return Integer.BYTES;
+    }
+
     /** The size of the record data that is sent from files, in bytes. */
     int externalSize();
 

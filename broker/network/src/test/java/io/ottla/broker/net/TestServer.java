@@ -158,6 +158,11 @@ final class TestServer implements AutoCloseable {
         return server.listeners().getFirst().address();
     }
 
+    /** Holds for the connections that come after this call. */
+    TrafficSource countTraffic() {
+        return server.countTraffic();
+    }
+
     IoLoops loops() {
         return server.loops();
     }

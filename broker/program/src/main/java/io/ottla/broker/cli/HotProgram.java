@@ -31,7 +31,8 @@ final class HotProgram extends ClientCommand {
     Usage usage(String name) {
         return client(
                         "Names the hot partitions, their keys and clients, and what helps.",
-                        "Takes about 5 s, and changes nothing. On Kafka, it names no clients.")
+                        "Takes about 5 s, and changes nothing. On Kafka, it names no clients. With"
+                                + " ottla.traffic.accounting.enable=true, it also shows the traffic of each user.")
                 .with(TOPIC);
     }
 
@@ -67,7 +68,9 @@ final class HotProgram extends ClientCommand {
         }
         output.text(
                 HotText.lines(report),
-                List.of(Highlight.of(Colour.RED, "^Hot: .*"), Highlight.of(Colour.BOLD, "^Topic \\S+")));
+                List.of(
+                        Highlight.of(Colour.RED, "^Hot: .*"),
+                        Highlight.of(Colour.BOLD, "^Topic \\S+|^Traffic by user and client")));
         output.json(() -> HotJson.of(report));
         return ExitCode.OK;
     }

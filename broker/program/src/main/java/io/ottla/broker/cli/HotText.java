@@ -22,6 +22,10 @@ final class HotText {
                 topic.advice().forEach(advice -> lines.add("  - " + advice));
             }
         }
+        report.traffic().ifPresent(traffic -> {
+            lines.add("");
+            lines.addAll(TrafficText.lines(traffic));
+        });
         if (!report.notes().isEmpty()) {
             lines.add("");
             lines.addAll(report.notes());

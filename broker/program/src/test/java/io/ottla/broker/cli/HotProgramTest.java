@@ -17,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -45,6 +46,10 @@ class HotProgramTest {
     private static final String MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
 
+    /** Broker 3 does not count the traffic of users. */
+    private static final String TRAFFIC =
+            "(?s)\\d +-  user \"admin\"\\R.*\\d +-    client \"app-none\"\\R.*brokers are left out[^\\n]*: 3";
+
     @TempDir
     private static Path folder;
 
@@ -64,6 +69,7 @@ class HotProgramTest {
                                 MODULE + "username=admin password=secret"
                                         + " user_admin=secret user_reader=secret user_viewer=secret;")
                         .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                        .set("ottla.traffic.accounting.enable", Boolean.toString(id != 3))
                         .set("super.users", "User:admin;User:ANONYMOUS"));
         try (Admin admin = Admin.create(login("admin"))) {
             admin.createAcls(List.of(right("reader", AclOperation.READ), right("viewer", AclOperation.DESCRIBE)))
@@ -90,15 +96,18 @@ class HotProgramTest {
         try (ScheduledExecutorService threads = Executors.newScheduledThreadPool(4)) {
             write(producers);
             Future<?> traffic = threads.scheduleWithFixedDelay(() -> write(producers), 0, 100, TimeUnit.MILLISECONDS);
-            Future<String> admin = threads.submit(() -> reportWith(
-                    "admin", CODECS.stream().map(HotProgramTest::finding).toList()));
+            List<String> ofAdmin = Stream.concat(CODECS.stream().map(HotProgramTest::finding), Stream.of(TRAFFIC))
+                    .toList();
+            Future<String> admin = threads.submit(() -> reportWith("admin", ofAdmin));
             Future<String> reader =
                     threads.submit(() -> reportWith("reader", List.of(finding("zstd")), "--topic=zstd"));
             Future<String> viewer = threads.submit(() -> reportWith("viewer", List.of("Hot: zstd-")));
 
             assertThat(admin.get()).containsOnlyOnce("The topic is compacted");
             assertThat(reader.get()).contains("compound key", "Salting");
-            assertThat(viewer.get()).contains("the right Read").doesNotContain("whale", "app-", "admin", "gzip");
+            assertThat(viewer.get())
+                    .contains("the right Read", "only your own traffic")
+                    .doesNotContain("whale", "app-", "admin", "gzip");
             assertThat(traffic).isNotDone();
         } finally {
             producers.forEach(KafkaProducer::close);

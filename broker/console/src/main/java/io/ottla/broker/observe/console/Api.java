@@ -10,6 +10,7 @@ import io.ottla.broker.observe.console.action.Declarations;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.console.history.HistoryPages;
 import io.ottla.broker.observe.console.history.Recorder;
+import io.ottla.broker.observe.console.history.TrafficPages;
 import io.ottla.broker.observe.console.request.Body;
 import io.ottla.broker.observe.console.request.Caller;
 import io.ottla.broker.observe.console.request.Query;
@@ -72,6 +73,8 @@ import java.util.function.Supplier;
  *   GET  /api/subjects/NAME/schema      version
  *   GET  /api/acls, users, quotas       find, limit
  *   GET  /api/users/NAME                host, kind, resource
+ *   GET  /api/users/NAME/history        range, client
+ *   GET  /api/traffic
  *   GET  /api/cluster
  *   GET  /api/history                   range
  *   GET  /api/hot
@@ -87,7 +90,7 @@ final class Api {
     private static final int HOT_KEY_LENGTH_MAX = 256;
 
     private static final Set<String> WITHOUT_PARAMETERS =
-            Set.of("now", "cluster", "topics/NAME", "topics/NAME/count", "groups/NAME");
+            Set.of("now", "cluster", "traffic", "topics/NAME", "topics/NAME/count", "groups/NAME");
 
     private final ClusterClient.Home home;
     private final LongSupplier clockMs;
@@ -182,6 +185,7 @@ final class Api {
             case "now" -> startPage.render(watch.viewUnless(findings.isDiskHanging()), address);
             case "me" ->
                 alone(() -> authorizer.rightsOf(home, query, clockMs.getAsLong()))
+                        .put("hasTraffic", history.hasTraffic())
                         .toBytes();
             case "topics" -> computed(watch.view(), address, view -> Pages.topics(view, query, findings::isTiered));
             case "topics/NAME" -> topicPage(address, name, schemas);
@@ -223,12 +227,18 @@ final class Api {
             case "history" -> shared.get(address, history(query)::cluster);
             case "topics/NAME/history" -> history(query).topic(name).toBytes();
             case "groups/NAME/history" -> history(query).group(name).toBytes();
+            case "users/NAME/history" -> traffic().history(name, query).toBytes();
+            case "traffic" -> shared.get(address, () -> traffic().list());
             default -> throw Refusal.notFound("there is no such page");
         };
     }
 
     private HistoryPages history(Query query) throws Refusal {
         return new HistoryPages(history, authorizer.of(home, clockMs), query);
+    }
+
+    private TrafficPages traffic() throws Refusal {
+        return new TrafficPages(history, home.session().principal(), authorizer.of(home, clockMs));
     }
 
     private byte[] topicPage(String address, String name, Optional<SchemaSight> schemas) throws Exception {

@@ -10,6 +10,7 @@ const REFUSED_INTERVAL_MS = 10000
 const ROUTES = [[/^#?\/?$/, now], [/^#\/topics$/, topics],
   [/^#\/topics\/([^/?]+)\?/, name => new Topic(name, new URLSearchParams(location.hash.replace(/^.*?\?/, '')))],
   [/^#\/topics\/(.+)\/(\d+):(\d+)$/, (name, partition, offset) => new Message(name, partition, offset)], [/^#\/topics\/(.+)$/, name => new Topic(name)],
+  [/^#\/traffic$/, allTraffic], [/^#\/traffic\?/, () => trafficOf(new URLSearchParams(location.hash.replace(/^.*?\?/, '')))],
   [/^#\/groups$/, groups], [/^#\/groups\/(.*)$/, group], [/^#\/cluster$/, cluster], [/^#\/subjects$/, subjects],
   [/^#\/access(?:\/users)?$/, users], [/^#\/access\/users\/(.*)$/, name => new User(name)], [/^#\/access\/acls$/, acls], [/^#\/access\/quotas$/, quotas],
   [/^#\/subjects\/([^/]+)\/(\d+)$/, (name, version) => new Subject(name, Number(version))], [/^#\/subjects\/(.+)$/, name => new Subject(name)]]

@@ -21,6 +21,8 @@ function fineBytes (count) {
 const UNITS = {
   recordsPerS: { axis: count => perS(count), exact: count => `${fraction(count)} records/s`, leastStep: 0.01 },
   bytesPerS: { axis: count => `${fineBytes(count)}/s`, exact: count => `${fineBytes(count)}/s`, leastStep: 1 },
+  requestsPerS: { axis: count => perS(count), exact: count => `${fraction(count)} requests/s`, leastStep: 0.01 },
+  msPerS: { axis: count => `${short.format(count)} ms/s`, exact: count => `${fraction(count)} ms/s`, leastStep: 1 },
   bytes: { axis: fineBytes, exact: fineBytes, leastStep: 1 },
   records: { axis: count => short.format(count), exact: count => some(Math.round(count), 'record'), leastStep: 1 }
 }

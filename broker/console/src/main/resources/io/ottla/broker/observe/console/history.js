@@ -9,7 +9,11 @@ const QUANTITIES = [
   ['recordsPerS', 'Records produced', UNITS.recordsPerS, 'first'],
   ['bytesPerS', 'Bytes produced', UNITS.bytesPerS, 'second'],
   ['sizeBytes', 'Size', UNITS.bytes, 'third'],
-  ['lag', 'Lag', UNITS.records, 'fourth']
+  ['lag', 'Lag', UNITS.records, 'fourth'],
+  ['receivedBytesPerS', 'Bytes in', UNITS.bytesPerS, 'first'],
+  ['sentBytesPerS', 'Bytes out', UNITS.bytesPerS, 'second'],
+  ['requestsPerS', 'Requests', UNITS.requestsPerS, 'third'],
+  ['throttledMsPerS', 'Throttled', UNITS.msPerS, 'fourth']
 ]
 
 /** The user's choice holds for all pages. */
@@ -26,7 +30,7 @@ function notesOn (it) {
   const topicLimit = `The console keeps the history of ${some(it.topicsMax, 'topic')}, and prefers those that get records.`
   const lagLimit = `The console keeps ${some(it.lagsMax, 'lag')}, one for each topic of a group, and prefers groups with members.`
   const isCluster = it.kept === undefined
-  const graphMs = it.stepMs * (it.lag ?? it.recordsPerS ?? it.sizeBytes ?? []).length
+  const graphMs = it.stepMs * (it.lag ?? it.recordsPerS ?? it.sizeBytes ?? it.requestsPerS ?? []).length
   return [
     it.since > it.endTime - graphMs && `The history begins at ${time(it.since).slice(0, -7)}, when this broker started.`,
     it.kept === false && (it.full ? `No history yet. ${it.lag ? lagLimit : topicLimit}` : it.lag ? 'No history yet. It begins with the first committed offsets.' : 'No history yet.'),
@@ -58,7 +62,7 @@ class HistoryGraphs {
     if (Math.abs(Date.now() - this.askedAt) < Math.min(HISTORY_KEPT_MS, this.response?.stepMs ?? Infinity)) return
     const range = chosenRange
     this.askedAt = Date.now()
-    const outcome = await ask(`${this.path}?range=${range}`).then(response => ({ response, problem: '' }),
+    const outcome = await ask(`${this.path}${this.path.includes('?') ? '&' : '?'}range=${range}`).then(response => ({ response, problem: '' }),
       failure => ({ response: null, problem: plain(explain(failure)) }))
     if (range === chosenRange) Object.assign(this, outcome)
   }

@@ -56,6 +56,7 @@ class HotSearch {
   show () {
     return h('section', { class: 'heat', hidden: this.status === '' },
       h('h2', null, 'Hot keys and clients ', h('span', { class: 'quiet', role: 'status' }, this.status)),
-      this.report?.topics.map(heatOf), this.report?.notes.map(note => h('p', { class: 'warning' }, note)))
+      this.report?.topics.map(heatOf), this.report?.traffic && recentTraffic(this.report.traffic),
+      this.report?.notes.map(note => h('p', { class: 'warning' }, note)))
   }
 }

@@ -21,6 +21,7 @@ const mayOnAnyTopic = operation => me.unlimited || me.onAnyTopic.includes(operat
 
 /** Shows the user, and the links to the pages that have something for that user. */
 function showHeader () {
+  document.getElementById('traffic').hidden = !me.hasTraffic
   document.getElementById('subjects').hidden = !hasSchemas
   document.getElementById('access').hidden = !mayOnCluster('DESCRIBE') && !mayOnCluster('DESCRIBE_CONFIGS')
   document.getElementById('locked').hidden = canChange() || !mayOnCluster('ALTER_CONFIGS')

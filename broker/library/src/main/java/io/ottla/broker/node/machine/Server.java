@@ -9,6 +9,7 @@ import io.ottla.broker.net.BoundListener;
 import io.ottla.broker.net.Crowd;
 import io.ottla.broker.net.NetworkProbe;
 import io.ottla.broker.net.ServerSettings;
+import io.ottla.broker.net.TrafficSource;
 import io.ottla.broker.peer.PeerLoop;
 import io.ottla.broker.refusal.Refusals;
 import io.ottla.storage.budget.Sender;
@@ -36,6 +37,11 @@ public interface Server extends AutoCloseable {
 
     /** Reports connections and requests to these probes. Called before {@link #serve}. */
     void reportTo(NetworkProbe network, RequestProbe requests);
+
+    /** Counts the traffic of each user and client id. Called before {@link #accept}. */
+    default TrafficSource countTraffic() {
+        return List::of;
+    }
 
     /** Enters the clients that the server refuses into the node's record. Called before {@link #accept}. */
     void recordIn(Refusals refusals);

@@ -18,6 +18,7 @@ import io.ottla.broker.net.Pipeline;
 import io.ottla.broker.net.RequestHandler;
 import io.ottla.broker.net.ResponseBody;
 import io.ottla.broker.net.ServerSettings;
+import io.ottla.broker.net.TrafficSource;
 import io.ottla.broker.peer.PeerLoop;
 import io.ottla.broker.peer.SocketLoop;
 import io.ottla.broker.refusal.Refusals;
@@ -95,6 +96,11 @@ final class SocketServer implements Server, RequestHandler {
     @Override
     public PeerLoop catchUpLoop(int index) {
         return new SocketLoop(server.catchUpLoop(index), server.buffers());
+    }
+
+    @Override
+    public TrafficSource countTraffic() {
+        return server.countTraffic();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.ottla.broker.net.BoundListener;
 import io.ottla.broker.net.Crowd;
 import io.ottla.broker.net.NetworkProbe;
 import io.ottla.broker.net.ServerSettings;
+import io.ottla.broker.net.TrafficSource;
 import io.ottla.broker.node.machine.Server;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCalls;
@@ -34,6 +35,11 @@ record CabledServer(Server real, Cable cable, Function<HandlerTable, HandlerCall
     @Override
     public void recordIn(Refusals refusals) {
         real.recordIn(refusals);
+    }
+
+    @Override
+    public TrafficSource countTraffic() {
+        return real.countTraffic();
     }
 
     @Override

@@ -61,6 +61,11 @@ public record Principal(String type, String name, boolean byToken, Optional<Orig
         return type.equals(USER);
     }
 
+    /** The name under which traffic is counted: {@code alice} for {@code User:alice}. Other types keep their type. */
+    public String accountName() {
+        return isUser() ? name : toString();
+    }
+
     @Override
     public boolean equals(Object other) {
         return other instanceof Principal that

@@ -85,6 +85,8 @@ final class CostlyRoutes {
                 get("quotas", "quotas?limit=1000"),
                 get("users", "users?limit=1000"),
                 get("users/NAME", "users/user-0-?limit=1000"),
+                get("users/NAME/history", "users/user-0-/history?range=day"),
+                get("traffic", "traffic"),
                 get("cluster", "cluster"));
     }
 

@@ -1,6 +1,7 @@
 package io.ottla.broker.data.traffic;
 
 import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.metrics.traffic.ClientName;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.shard.Timers;
 import io.ottla.storage.TopicPartition;

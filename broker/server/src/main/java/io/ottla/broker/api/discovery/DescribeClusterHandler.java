@@ -73,8 +73,9 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest,
         }
         Optional<OwnQuestion> question = questions.stream()
                 .filter(own -> own.isIn(request.unknownTaggedFields()))
-                .findFirst();
-        if (question.isPresent() && context.access().sees(Operation.DESCRIBE)) {
+                .findFirst()
+                .flatMap(own -> own.askedBy(context));
+        if (question.isPresent()) {
             responder.offload(() -> context.access()
                     .run(() -> answerQuestion(question.get(), context, request, responder), responder::fail));
             return;

@@ -5,6 +5,8 @@ import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.observe.activity.Activity.Usage;
 import io.ottla.broker.observe.lag.GroupLags;
 import io.ottla.broker.observe.lag.OwnPartitions;
+import io.ottla.broker.observe.traffic.TrafficAccounts;
+import io.ottla.broker.observe.traffic.TrafficField;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.RawTaggedField;
@@ -15,9 +17,11 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,9 +39,12 @@ public final class OwnActivity {
 
     private static final int LAGS_OF_ALL_REPORTS = 5 * Activity.LAGS_MAX;
     private static final int TOPICS_MAX = 10_000;
+    private static final int CLIENTS_OF_ALL_REPORTS = 10_000;
+    private static final int CLIENTS_MAX = 400;
 
     private final PartitionService service;
     private final GroupLags lags;
+    private final Optional<TrafficAccounts.Reader> traffic;
     private final LongSupplier steadyMs;
     private final AtomicReference<Reading> latest = new AtomicReference<>();
 
@@ -47,8 +54,13 @@ public final class OwnActivity {
 
     private record Reading(long beganMs, CompletableFuture<List<RawTaggedField>> report) {}
 
-    /** @param lags for this object alone */
-    public OwnActivity(PartitionService service, GroupLags lags, LongSupplier steadyMs) {
+    /**
+     * @param lags for this object alone
+     * @param traffic empty unless the broker counts the traffic of users
+     */
+    public OwnActivity(
+            PartitionService service, GroupLags lags, Optional<TrafficAccounts.Reader> traffic, LongSupplier steadyMs) {
+        this.traffic = traffic;
         this.service = service;
         this.lags = lags;
         this.steadyMs = steadyMs;
@@ -57,7 +69,10 @@ public final class OwnActivity {
         }
     }
 
-    /** Returns the report as an {@link ActivityField}, or no field if the shards do not answer. */
+    /**
+     * Returns the report as an {@link ActivityField}, or no field if the shards do not answer. With accounting, a
+     * {@link TrafficField} follows.
+     */
     public CompletableFuture<List<RawTaggedField>> report() {
         long nowMs = steadyMs.getAsLong();
         Reading last = latest.get();
@@ -73,7 +88,9 @@ public final class OwnActivity {
     private void complete(Reading reading) {
         List<RawTaggedField> report = List.of();
         try {
-            report = ActivityField.of(read());
+            List<RawTaggedField> ofUsers = traffic.isPresent() ? List.of(readUsers(traffic.get())) : List.of();
+            report = Stream.concat(ActivityField.of(read()).stream(), ofUsers.stream())
+                    .toList();
         } catch (IOException | RuntimeException e) {
             LOG.debug("The activity of this broker could not be read", e);
         } finally {
@@ -81,15 +98,22 @@ public final class OwnActivity {
         }
     }
 
+    private RawTaggedField readUsers(TrafficAccounts.Reader reader) {
+        int brokers = Math.max(
+                1, service.views().current().image().nodes().allBrokers().size());
+        int clientsMax = Math.min(CLIENTS_MAX, CLIENTS_OF_ALL_REPORTS / brokers);
+        return new TrafficField(reader.take().join().rates().largest(clientsMax), true).toField();
+    }
+
     private Activity read() throws IOException {
         ClusterView view = service.views().current();
         TopicsImage image = view.image().topics();
         int brokers = Math.max(1, view.image().nodes().allBrokers().size());
-        TopicRates.Rates traffic = rates.next(
+        TopicRates.Rates produced = rates.next(
                 steadyMs.getAsLong(),
                 service.partitions().traffic().sums(image.byName().keySet()),
                 name -> image.topic(name).id());
-        Map<Uuid, Usage> all = new LinkedHashMap<>(traffic.byTopic());
+        Map<Uuid, Usage> all = new LinkedHashMap<>(produced.byTopic());
         addSizes(view, all);
         Map<Uuid, Usage> listed = new LinkedHashMap<>();
         Usage others = Usage.NONE;
@@ -106,7 +130,7 @@ public final class OwnActivity {
                 + image.counts().led().values().stream()
                         .mapToInt(Integer::intValue)
                         .sum();
-        return new Activity(traffic.areKnown(), partitions, listed, others, groups, hasAllGroups);
+        return new Activity(produced.areKnown(), partitions, listed, others, groups, hasAllGroups);
     }
 
     private void addSizes(ClusterView view, Map<Uuid, Usage> topics) throws IOException {

@@ -27,7 +27,7 @@ record ClientWatch(Inquiry inquiry, LedPartition source, ClientTraffic atStart) 
         return Share.largest(traffic.clients(), traffic.total())
                 .sorted(Comparator.comparingDouble(client -> -client.getValue().records()))
                 .map(client -> new HotReport.Client(
-                        LogText.printable(client.getKey().clientId()),
+                        client.getKey().clientId(),
                         LogText.printable(client.getKey().user()),
                         client.getValue()))
                 .toList();

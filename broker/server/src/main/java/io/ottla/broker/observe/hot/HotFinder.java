@@ -6,6 +6,7 @@ import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -42,8 +43,15 @@ public final class HotFinder {
 
     /** Searches all topics but the internal ones, which are uneven by design. */
     public HotReport inCluster(MetadataResponse cluster) throws InterruptedException {
-        return search(
+        // Asked first, since the search's own fetches are traffic too.
+        Optional<ClusterTraffic> traffic = ClusterTraffic.ask(
+                brokers,
+                cluster.brokers().stream()
+                        .map(MetadataResponse.MetadataResponseBroker::nodeId)
+                        .toList());
+        HotReport found = search(
                 cluster.topics().stream().filter(topic -> !topic.isInternal()).toList());
+        return new HotReport(found.topics(), found.notes(), traffic);
     }
 
     public HotReport inTopic(MetadataResponseTopic topic) throws InterruptedException {

@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.hot;
 
+import io.ottla.broker.observe.traffic.TrafficJson;
 import io.ottla.storage.json.JsonObject;
 import java.nio.ByteBuffer;
 
@@ -21,9 +22,29 @@ public final class HotJson {
     }
 
     public static JsonObject of(HotReport report, KeyFields more) {
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("topics", report.topics(), topic -> topic(topic, more))
                 .putTexts("notes", report.notes());
+        report.traffic().ifPresent(traffic -> json.put("traffic", traffic(traffic)));
+        return json;
+    }
+
+    private static JsonObject traffic(ClusterTraffic traffic) {
+        return new JsonObject()
+                .put("users", traffic.users(), HotJson::user)
+                .put("otherUsers", TrafficJson.of(traffic.otherUsers()))
+                .put("allUsers", traffic.hasAllUsers())
+                .putNumbers("missingBrokers", traffic.missingBrokers());
+    }
+
+    private static JsonObject user(ClusterTraffic.User user) {
+        return TrafficJson.of(user.rates())
+                .put("user", user.name())
+                .put(
+                        "clients",
+                        user.clients(),
+                        client -> TrafficJson.of(client.rates()).put("client", client.clientId()))
+                .put("otherClients", TrafficJson.of(user.otherClients()));
     }
 
     private static JsonObject topic(HotReport.Topic topic, KeyFields more) {

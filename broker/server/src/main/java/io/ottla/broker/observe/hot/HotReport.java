@@ -10,8 +10,13 @@ import java.util.Optional;
  *
  * @param topics those with a hot partition first, and then by their rate of records. Empty without recent traffic
  * @param notes sentences on what could not be seen
+ * @param traffic empty if no broker counts it, and in a search of one topic
  */
-public record HotReport(List<Topic> topics, List<String> notes) {
+public record HotReport(List<Topic> topics, List<String> notes, Optional<ClusterTraffic> traffic) {
+    public HotReport(List<Topic> topics, List<String> notes) {
+        this(topics, notes, Optional.empty());
+    }
+
     /**
      * @param spanMs the time up to now that the numbers cover. It is longer for a topic with little traffic
      * @param bytes of keys and values, uncompressed; 0 if no record could be read

@@ -4,6 +4,7 @@
  *
  * <pre>
  *   HotFinder
+ *     ClusterTraffic DescribeCluster     the traffic by user and client id, where brokers count it
  *     RecentWrites   ListOffsets         the offsets that each partition has gained
  *     TopicSurvey                        compares the partitions of a topic, and chooses those to show
  *       KeySample    Fetch               reads those offsets, or pieces that are spread over them

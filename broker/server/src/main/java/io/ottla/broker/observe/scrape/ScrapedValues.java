@@ -4,6 +4,7 @@ import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.observe.lag.GroupLags;
 import io.ottla.broker.observe.lag.OwnQueues;
+import io.ottla.broker.observe.traffic.TrafficAccounts;
 import io.ottla.broker.tier.Tiering;
 import io.ottla.broker.tier.read.TierReads;
 import io.ottla.storage.dirs.LogDir;
@@ -63,6 +64,15 @@ public final class ScrapedValues implements AutoCloseable {
     public void add(OwnQueues queues) {
         QueueValues values = new QueueValues(seriesMax);
         add(nowMs -> values.samples(queues.read()));
+    }
+
+    /** Adds the traffic of users and clients. */
+    public void add(TrafficAccounts.Reader traffic) {
+        TrafficValues values = new TrafficValues(seriesMax);
+        add(nowMs -> {
+            TrafficAccounts.Period period = traffic.take().get();
+            return values.samples(period.traffic(), period.spanMs());
+        });
     }
 
     public void add(Tiering tiering, TierReads reads) {

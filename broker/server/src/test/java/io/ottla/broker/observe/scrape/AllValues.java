@@ -2,6 +2,7 @@ package io.ottla.broker.observe.scrape;
 
 import io.ottla.broker.data.logs.LogDirReport;
 import io.ottla.broker.metrics.Sample;
+import io.ottla.broker.metrics.traffic.TrafficReport;
 import io.ottla.broker.observe.lag.GroupLags;
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.tier.read.ReadCounts;
@@ -24,6 +25,7 @@ public final class AllValues {
         samples.addAll(new QueueValues(1).samples(List.of(QueueValuesTest.figures("g", 0, 1, 1))));
         samples.addAll(new TierValues(1).samples(TierValuesTest.SNAPSHOT, new ReadCounts(0, 0, 0)));
         samples.addAll(GroupValues.ofBackup(new BackupMark(1, 1), 1));
+        samples.addAll(new TrafficValues(1).samples(TrafficReport.EMPTY, 1));
         return samples;
     }
 }

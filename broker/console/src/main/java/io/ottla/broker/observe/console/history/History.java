@@ -17,6 +17,7 @@ final class History {
     private final UsageSeries cluster;
     private final Shelf<Uuid, UsageSeries> topics;
     private final LagHistory lags;
+    private final TrafficHistory traffic = new TrafficHistory();
 
     /** The names of deleted topics, each with the tick that has found it gone, the oldest first. */
     private final Map<String, Long> deleted = new LinkedHashMap<>();
@@ -65,6 +66,7 @@ final class History {
         admit(sample.activeTopics(), true, sample);
         admit(image.all(), false, sample);
         lags.add(tick, sample);
+        traffic.add(tick, sample);
     }
 
     private void admit(Collection<TopicImage> candidates, boolean areActive, Sample sample) {
@@ -120,6 +122,10 @@ final class History {
 
     boolean lacksRoomForTopics() {
         return topics.items().size() < image.all().size();
+    }
+
+    TrafficHistory traffic() {
+        return traffic;
     }
 
     LagHistory lags() {

@@ -42,7 +42,11 @@ public final class HistoryPages {
     public HistoryPages(Recorder recorder, Rights rights, Query query) throws Refusal {
         this.recorder = recorder;
         this.rights = rights;
-        this.range = switch (query.text("range")) {
+        this.range = rangeOf(query);
+    }
+
+    static Range rangeOf(Query query) throws Refusal {
+        return switch (query.text("range")) {
             case "", "hour" -> Range.HOUR;
             case "day" -> Range.DAY;
             default -> throw Refusal.wrong("range must be hour or day");
@@ -61,7 +65,7 @@ public final class HistoryPages {
         List<UsageSeries> parts = sight.isWhole() ? List.of(now.history().ofCluster()) : kept;
         // A tick may have added a hidden topic while the authorizer decided. The sums then end before that tick.
         long uncheckedTick = now.history().lastTick() > checkedTick ? checkedTick + 1 : Long.MAX_VALUE;
-        JsonObject json = frame(now)
+        JsonObject json = frame(now, range)
                 .put("allTopics", sight.isWhole())
                 .put("topicCount", sight.topics().size())
                 .put("keptTopicCount", kept.size())
@@ -116,7 +120,7 @@ public final class HistoryPages {
                 && !recorder.view().settingsOf(name).isReadOnly();
         return recorder.read(now -> {
             List<UsageSeries> kept = now.history().ofTopics(List.of(topic.id()));
-            JsonObject json = frame(now)
+            JsonObject json = frame(now, range)
                     .put("kept", !kept.isEmpty())
                     .put("full", now.history().lacksRoomForTopics());
             return putUsage(
@@ -142,7 +146,7 @@ public final class HistoryPages {
                     .filter(byTopic::containsKey)
                     .map(byTopic::get)
                     .toList();
-            return frame(now)
+            return frame(now, range)
                     .put("kept", !kept.isEmpty())
                     .put("full", now.history().lags().lacksRoom())
                     .putDecimals("lag", Series.sum(kept, range, now.lastTick()));
@@ -150,7 +154,7 @@ public final class HistoryPages {
     }
 
     /** The last point of a day is not complete yet, so its {@code endTime} may lie in the future. */
-    private JsonObject frame(Recorder.Moment now) {
+    static JsonObject frame(Recorder.Moment now, Range range) {
         long ticksAhead = range.pointOf(now.lastTick()) * range.ticksOfPoint - now.lastTick();
         return new JsonObject()
                 .put("time", now.lastMs())

@@ -4,6 +4,7 @@ import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.observe.activity.Activity;
 import io.ottla.broker.observe.activity.ActivityField;
 import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.observe.traffic.TrafficField;
 import io.ottla.broker.peer.client.Nodes;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.wire.io.RawTaggedField;
@@ -47,6 +48,7 @@ public final class Recorder implements AutoCloseable {
     private final long firstTick;
     private Set<Integer> askedBefore = Set.of();
     private List<Integer> silent = List.of();
+    private volatile boolean hasTraffic;
 
     /**
      * The history at one moment. Valid only within {@link #read}.
@@ -144,11 +146,18 @@ public final class Recorder implements AutoCloseable {
             Optional<Activity> report = ActivityField.in(fields.join());
             if (report.isPresent()) {
                 sample.add(brokerId, report.get());
+                sample.addTraffic(brokerId, TrafficField.in(fields.join()));
                 withoutReport.remove(brokerId);
             }
         });
         silent = List.copyOf(withoutReport);
         history.add(tick, sample);
+        hasTraffic = history.traffic().isCounted();
+    }
+
+    /** True once any broker has reported the traffic of its users. Any thread may ask. */
+    public boolean hasTraffic() {
+        return hasTraffic;
     }
 
     ClusterView view() {

@@ -1,16 +1,20 @@
 package io.ottla.broker.observe.console.history;
 
+import io.ottla.broker.metrics.traffic.TrafficReport;
 import io.ottla.broker.observe.activity.Activity;
 import io.ottla.broker.observe.activity.Activity.Usage;
+import io.ottla.broker.observe.traffic.TrafficField;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.wire.io.Uuid;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -23,6 +27,8 @@ final class Sample {
 
     private final Map<Uuid, Usage> topics = new HashMap<>();
     private final Map<String, Activity.Group> groups = new LinkedHashMap<>();
+    private final List<TrafficReport> traffic = new ArrayList<>();
+    private final List<Integer> withoutAccounting = new ArrayList<>();
     private Usage total = Usage.NONE;
     private int ledPartitions;
     private int partitionsMin = Integer.MAX_VALUE;
@@ -66,6 +72,24 @@ final class Sample {
         // While a group moves to another coordinator, two brokers may report it.
         report.groups().forEach(group -> groups.putIfAbsent(group.name(), group));
         hasAllGroups &= report.hasAllGroups();
+    }
+
+    /** @param field empty if the broker has reported, but does not count the traffic of users */
+    void addTraffic(int brokerId, Optional<TrafficField> field) {
+        field.ifPresentOrElse(counted -> traffic.add(counted.rates()), () -> withoutAccounting.add(brokerId));
+    }
+
+    /** The rates of users and clients, from each broker that counts them. */
+    List<TrafficReport> traffic() {
+        return traffic;
+    }
+
+    List<Integer> brokersWithoutAccounting() {
+        return List.copyOf(withoutAccounting);
+    }
+
+    boolean hasAllRates() {
+        return withoutRates.isEmpty();
     }
 
     TopicsImage image() {

@@ -70,6 +70,22 @@ final class Series {
         return age < 0 || age >= range.points ? UNKNOWN : values[indexOf(range, point)];
     }
 
+    /** The value of one tick of the last hour, or {@link #UNKNOWN}. */
+    double at(long tick) {
+        double value = at(Range.HOUR, tick);
+        return value < 0 ? UNKNOWN : value;
+    }
+
+    /** The sum of the known values in the hour up to a tick. */
+    double sumOfHour(long endTick) {
+        double sum = 0;
+        for (long tick = endTick - Range.HOUR.points + 1; tick <= endTick; tick++) {
+            double value = at(Range.HOUR, tick);
+            sum += value > 0 ? value : 0;
+        }
+        return sum;
+    }
+
     /** Adds up series for each point of a range, the oldest first. A point is unknown if all its values are absent. */
     static List<Double> sum(Collection<Series> parts, Range range, long lastTick) {
         List<Double> sums = new ArrayList<>();
