@@ -35,12 +35,14 @@ final class JmxWiring {
 
     /** Called before the node opens a log or accepts a connection. */
     void watch(Optional<QuorumEndpoint> quorum, Optional<BrokerRole> broker, LogDirs dirs) {
+        node.mutations().reportTo(beans.quotas());
         quorum.ifPresent(endpoint -> watch(endpoint.server(), broker.isEmpty()));
         broker.ifPresent(role -> {
             ClusterViews views = role.partitions().views();
             watch(role.network().server(), true);
             beans.addBroker(role.network().shards(), views, dirs, () -> state(views));
             beans.addPartitions(role.partitions());
+            role.quotas().reportTo(beans.quotas());
             if (role.tier().tiering().isPresent()) {
                 beans.addTiers(
                         role.tier().tiering().get(), role.tierReads().reads().orElseThrow());

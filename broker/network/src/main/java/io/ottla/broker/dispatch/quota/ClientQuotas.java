@@ -7,6 +7,7 @@ import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardOverloadedException;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.ImageListener;
+import io.ottla.controller.image.ClientQuotaKey;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.storage.budget.CacheShare;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
+import java.util.function.IntToLongFunction;
 
 /**
  * Applies the quotas of clients on produced bytes, fetched bytes and request time. Any thread may call this class.
@@ -33,12 +35,39 @@ public final class ClientQuotas implements ImageListener, RequestQuota {
     private final QuotaWindow window;
     private volatile QuotaBook book = QuotaBook.EMPTY;
 
+    /** Null unless the node has MBeans. */
+    private volatile QuotaProbe probe;
+
     public ClientQuotas(List<Shard> shards, QuotaWindow window, StateBudget budget) {
         CacheShare room =
                 new CacheShare(budget, StateKind.SESSIONS, 1, 10, "The quotas of some client ids are not enforced");
         this.shards = shards;
         this.ledgers = shards.stream().map(any -> new QuotaLedger(window, room)).toList();
         this.window = window;
+    }
+
+    /** Reports each use, also by clients without a limit while any limit of that kind exists. */
+    public void reportTo(QuotaProbe given) {
+        probe = given;
+    }
+
+    /** Wraps the callback of a charge, so that the probe learns of the use. */
+    private IntConsumer reporting(ClientQuotaKey kind, Limit limit, IntToLongFunction amount, IntConsumer next) {
+        QuotaProbe listening = probe;
+        if (listening == null) {
+            return next;
+        }
+        return throttleTimeMs -> {
+            listening.used(limit.holder().subjectOf(kind), amount.applyAsLong(throttleTimeMs), throttleTimeMs);
+            next.accept(throttleTimeMs);
+        };
+    }
+
+    private void report(ClientQuotaKey kind, Limit limit, long amount) {
+        QuotaProbe listening = probe;
+        if (listening != null) {
+            listening.used(limit.holder().subjectOf(kind), amount, 0);
+        }
     }
 
     @Override
@@ -58,12 +87,16 @@ public final class ClientQuotas implements ImageListener, RequestQuota {
         send(
                 limit.get(),
                 (ledger, nowMs) -> ledger.charge(QuotaLedger.Kind.PRODUCED, limit.get(), client.requestBytes(), nowMs),
-                throttleTimeMs);
+                reporting(ClientQuotaKey.PRODUCER_BYTE_RATE, limit.get(), ms -> client.requestBytes(), throttleTimeMs));
     }
 
-    /** The account that the fetches of a client are charged to; empty if the client has no limit. */
+    /** The account that the fetches of a client are charged to; empty if they are neither limited nor measured. */
     public Optional<Account> ofReader(RequestContext client) {
-        return limit(book.fetched(), client).map(limit -> new Account(this, limit));
+        return limit(book.fetched(), client).map(limit -> {
+            // A consumer has its MBean even while it gets no records.
+            report(ClientQuotaKey.CONSUMER_BYTE_RATE, limit, 0);
+            return new Account(this, limit);
+        });
     }
 
     /** Charges the fetches of a client that has a limit on fetched bytes. */
@@ -92,7 +125,8 @@ public final class ClientQuotas implements ImageListener, RequestQuota {
             quotas.send(
                     limit,
                     (ledger, nowMs) -> ledger.chargeIfWithin(QuotaLedger.Kind.FETCHED, limit, (double) bytes, nowMs),
-                    throttleTimeMs);
+                    quotas.reporting(
+                            ClientQuotaKey.CONSUMER_BYTE_RATE, limit, ms -> ms > 0 ? 0 : bytes, throttleTimeMs));
         }
 
         /** Charges records that are sent even if the client is throttled. */
@@ -100,7 +134,7 @@ public final class ClientQuotas implements ImageListener, RequestQuota {
             quotas.send(
                     limit,
                     (ledger, nowMs) -> ledger.charge(QuotaLedger.Kind.FETCHED, limit, (double) bytes, nowMs),
-                    throttleTimeMs);
+                    quotas.reporting(ClientQuotaKey.CONSUMER_BYTE_RATE, limit, ms -> bytes, throttleTimeMs));
         }
     }
 
@@ -111,36 +145,43 @@ public final class ClientQuotas implements ImageListener, RequestQuota {
 
     @Override
     public void spent(RequestContext client, long durationNs) {
-        chargeTime(client, durationNs, unused -> {});
+        limit(book.requestTime(), client).ifPresent(limit -> {
+            report(ClientQuotaKey.REQUEST_PERCENTAGE, limit, durationNs);
+            chargeTime(limit, durationNs, unused -> {});
+        });
     }
 
     @Override
     public void throttled(RequestContext client, IntConsumer throttleTimeMs) {
-        chargeTime(client, 0, throttleTimeMs);
+        Optional<Limit> limit = limit(book.requestTime(), client);
+        if (limit.isEmpty()) {
+            throttleTimeMs.accept(0);
+            return;
+        }
+        chargeTime(limit.get(), 0, reporting(ClientQuotaKey.REQUEST_PERCENTAGE, limit.get(), ms -> 0, throttleTimeMs));
     }
 
     /**
      * Charges request time. A client above its limit is throttled for {@code quota.window.size.seconds} at most. Its
      * next request checks the rate again.
      */
-    private void chargeTime(RequestContext client, long durationNs, IntConsumer throttleTimeMs) {
-        Optional<Limit> limit = limit(book.requestTime(), client);
-        if (limit.isEmpty()) {
-            throttleTimeMs.accept(0);
-            return;
-        }
+    private void chargeTime(Limit limit, long durationNs, IntConsumer throttleTimeMs) {
         double percent = PERCENT * durationNs / SECOND_NS;
         send(
-                limit.get(),
+                limit,
                 (ledger, nowMs) -> Math.min(
-                        window.sampleMs(), ledger.charge(QuotaLedger.Kind.REQUEST_TIME, limit.get(), percent, nowMs)),
+                        window.sampleMs(), ledger.charge(QuotaLedger.Kind.REQUEST_TIME, limit, percent, nowMs)),
                 throttleTimeMs);
     }
 
-    private static Optional<Limit> limit(Limits limits, RequestContext client) {
-        return limits.isEmpty()
-                ? Optional.empty()
-                : limits.of(client.principal().name(), client.clientId());
+    private Optional<Limit> limit(Limits limits, RequestContext client) {
+        if (limits.isEmpty()) {
+            return Optional.empty();
+        }
+        String user = client.principal().name();
+        return probe == null
+                ? limits.of(user, client.clientId())
+                : Optional.of(limits.measured(user, client.clientId()));
     }
 
     /** Charges a client in a ledger. */
@@ -151,6 +192,10 @@ public final class ClientQuotas implements ImageListener, RequestQuota {
     }
 
     private void send(Limit limit, Entry entry, IntConsumer throttleTimeMs) {
+        if (!limit.isEnforced()) {
+            throttleTimeMs.accept(0);
+            return;
+        }
         int index = Math.floorMod(limit.holder().hashCode(), shards.size());
         try {
             shards.get(index).send(new Charge(ledgers.get(index), entry, throttleTimeMs));

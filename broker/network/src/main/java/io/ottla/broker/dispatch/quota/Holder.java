@@ -1,5 +1,6 @@
 package io.ottla.broker.dispatch.quota;
 
+import io.ottla.controller.image.ClientQuotaKey;
 import io.ottla.storage.budget.CacheShare;
 import io.ottla.storage.budget.HeapBytes;
 
@@ -12,6 +13,10 @@ import io.ottla.storage.budget.HeapBytes;
 record Holder(String user, String clientId) {
     /** The record, and its place in a hash map. */
     private static final int ENTRY_BYTES = 64;
+
+    QuotaProbe.Subject subjectOf(ClientQuotaKey kind) {
+        return new QuotaProbe.Subject(kind, user, clientId);
+    }
 
     long heapBytes() {
         return ENTRY_BYTES + HeapBytes.of(user) + HeapBytes.of(clientId);

@@ -6,6 +6,7 @@ import io.ottla.controller.image.ClientQuotasImage.Entity;
 import io.ottla.controller.image.ClientQuotasImage.Part;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -119,5 +120,21 @@ final class Limits {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Like {@link #of}, but a client without a limit gets an infinite one. As in Kafka, the MBeans show all clients once any
+     * limit of this kind exists. Such a client is named as the limits name clients: by user, by client id, or by both.
+     * If the limits differ in that, it is named by its client id.
+     */
+    Limit measured(String user, String clientId) {
+        return of(user, clientId).orElseGet(() -> {
+            List<Holder> names = byLevel.keySet().stream()
+                    .map(level -> level.holderOf(user, clientId))
+                    .distinct()
+                    .toList();
+            return new Limit(
+                    names.size() == 1 ? names.getFirst() : new Holder(UNNAMED, clientId), Double.POSITIVE_INFINITY);
+        });
     }
 }

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class MutationQuotas {
     private static final int CREDIT_BYTES = 56;
+    private static final double MS_PER_SECOND = 1_000;
 
     private final long windowMs;
     private final CacheShare room;
@@ -26,6 +27,9 @@ public final class MutationQuotas {
     private ClientQuotasImage image = ClientQuotasImage.EMPTY;
     private Limits limits = Limits.of(image, ClientQuotaKey.CONTROLLER_MUTATION_RATE);
     private long sweptMs;
+
+    /** Null unless the node has MBeans. */
+    private volatile QuotaProbe probe;
 
     /** @param fullAtMs from this time on, the bucket is like a new one */
     private record Credit(TokenBucket bucket, long fullAtMs) {}
@@ -35,6 +39,11 @@ public final class MutationQuotas {
                 budget, StateKind.SESSIONS, 1, 2, "The controller_mutation_rate of some client ids is not enforced");
         this.windowMs = (Integer) configs.get("controller.quota.window.num")
                 * TimeUnit.SECONDS.toMillis((Integer) configs.get("controller.quota.window.size.seconds"));
+    }
+
+    /** Reports each use, also by clients without a limit while any limit exists. Called on any thread. */
+    public void reportTo(QuotaProbe given) {
+        probe = given;
     }
 
     /**
@@ -51,7 +60,19 @@ public final class MutationQuotas {
             image = quotas;
             limits = Limits.of(quotas, ClientQuotaKey.CONTROLLER_MUTATION_RATE);
         }
-        return limits.of(client.principal().name(), client.clientId());
+        String user = client.principal().name();
+        return probe == null || limits.isEmpty()
+                ? limits.of(user, client.clientId())
+                : Optional.of(limits.measured(user, client.clientId()));
+    }
+
+    private void report(Limit limit, int partitions, int throttleTimeMs, double tokens) {
+        QuotaProbe listening = probe;
+        if (listening != null) {
+            QuotaProbe.Subject subject = limit.holder().subjectOf(ClientQuotaKey.CONTROLLER_MUTATION_RATE);
+            listening.used(subject, partitions, throttleTimeMs);
+            listening.left(subject, tokens, limit.perSecond(), limit.perSecond() * windowMs / MS_PER_SECOND);
+        }
     }
 
     private TokenBucket bucketOf(Limit limit, long nowMs) {
@@ -99,6 +120,10 @@ public final class MutationQuotas {
         }
 
         private boolean take(Limit limit, int partitions, long nowMs) {
+            if (!limit.isEnforced()) {
+                report(limit, partitions, 0, limit.perSecond());
+                return true;
+            }
             TokenBucket before = bucketOf(limit, nowMs);
             boolean isRefused = refuses && before.isOverdrawn();
             TokenBucket after = isRefused ? before : before.minus(partitions);
@@ -107,6 +132,7 @@ public final class MutationQuotas {
             if (isRefused || !refuses) {
                 throttleTimeMs = debtMs;
             }
+            report(limit, isRefused ? 0 : partitions, throttleTimeMs, after.tokens());
             return !isRefused;
         }
     }

@@ -11,7 +11,7 @@
  * </pre>
  *
  * <p>All clients that share a limit are counted on the same shard. The requests of a client without a limit are not
- * counted.
+ * counted, and only reach the {@link io.ottla.broker.dispatch.quota.QuotaProbe} of a node with MBeans.
  *
  * <p>{@link io.ottla.broker.dispatch.quota.WindowedRate} and {@link io.ottla.broker.dispatch.quota.QuotaLedger} have no clock: callers
  * pass the time.

@@ -3,6 +3,7 @@ package io.ottla.broker.observe.jmx;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.dispatch.RequestProbe;
+import io.ottla.broker.dispatch.quota.QuotaProbe;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.BoundListener;
 import io.ottla.broker.net.NetworkProbe;
@@ -37,7 +38,7 @@ public final class NodeBeans implements AutoCloseable {
     /** The heap that allows one more bean of a partition. Most of it is for an exporter in this JVM, during a scrape. */
     private static final long HEAP_PER_GAUGE = 4_800;
 
-    /** The same for a topic's bean, which has more attributes. */
+    /** The same for a bean of a topic or a quota, which keeps recent values. */
     private static final long HEAP_PER_METER = 40_000;
 
     private static final Duration SHARD_PATIENCE = Duration.ofMillis(500);
@@ -49,6 +50,7 @@ public final class NodeBeans implements AutoCloseable {
             1, Thread.ofPlatform().name("ottla-mbeans").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
     private final Registry registry;
     private final RequestBeans requests;
+    private final QuotaBeans quotas;
     private final RaftChannelBean raftChannel;
 
     private NodeBeans(MBeanServer server, ObjectName claim, MetricsRegistry metrics) {
@@ -57,6 +59,7 @@ public final class NodeBeans implements AutoCloseable {
         this.metrics = metrics;
         this.registry = new Registry(server, task -> thread.execute(() -> logFailure(task)), System::nanoTime);
         this.requests = new RequestBeans(registry);
+        this.quotas = new QuotaBeans(registry, Runtime.getRuntime().maxMemory() / HEAP_PER_METER);
         this.raftChannel = new RaftChannelBean(registry.clockNs());
         var unused = thread.scheduleWithFixedDelay(
                 () -> logFailure(registry::tick), Ticking.PERIOD_S, Ticking.PERIOD_S, TimeUnit.SECONDS);
@@ -89,6 +92,11 @@ public final class NodeBeans implements AutoCloseable {
     /** The probe for the requests of all servers. */
     public RequestProbe requests() {
         return requests;
+    }
+
+    /** The probe for the quotas of clients. */
+    public QuotaProbe quotas() {
+        return quotas;
     }
 
     /** The probe for the connections that this node opens as a member of the quorum. */

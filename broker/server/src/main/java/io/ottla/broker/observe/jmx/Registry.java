@@ -50,7 +50,8 @@ final class Registry {
 
     /** Called on the registry's thread. */
     void tick() {
-        ticking.forEach(Ticking::tick);
+        // A tick may remove its own bean.
+        List.copyOf(ticking).forEach(Ticking::tick);
     }
 
     /** Removes all beans, and takes no more. */
