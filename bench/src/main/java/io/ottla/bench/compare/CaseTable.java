@@ -214,6 +214,14 @@ final class CaseTable {
             of("ACLs, produce", ALL, new AclStep(PIPELINED), WITH_ACLS, CPU_REQUEST),
             of("ACLs, fetch", ALL, new AclStep(FETCH_ONE), WITH_ACLS, CPU_REQUEST));
 
+    private static final Family ACCOUNTING = family(
+                    "One record a request, with the traffic of each client counted",
+                    3,
+                    accounting("accounting, produce", PIPELINED),
+                    accounting("accounting, fetch", FETCH_ONE))
+            .without(Role.REFERENCE)
+            .without(Role.FORMER);
+
     private static final Family START =
             family("Start on an empty folder", 3, of("start", QUICK_TOO, new StartUpStep(), STARTED, IDLE_MEMORY));
 
@@ -309,6 +317,7 @@ final class CaseTable {
             STOCK,
             TLS,
             ACLS,
+            ACCOUNTING,
             PARTITIONS,
             CLUSTER,
             LARGE_CLUSTER,
@@ -359,6 +368,10 @@ final class CaseTable {
 
     private static Family picked(String name, String... cases) {
         return Selection.together(name, Selection.of(FAMILIES, false, List.of(cases)), 3);
+    }
+
+    private static Case accounting(String name, String options) {
+        return of(name, BY_NAME, new AccountingStep(options), Row.of(Measure.CPU_WITH_ACCOUNTING_PERCENT), CPU_REQUEST);
     }
 
     private static Row cpuMb(double goal, Work work) {

@@ -6,6 +6,7 @@ enum Measure {
     CPU_US_PER_REQUEST("broker's CPU, µs/request", false),
     CPU_US_PER_RECORD("broker's CPU, µs/record", false),
     CPU_WITH_ACLS("broker's CPU, ratio to that without ACLs", false),
+    CPU_WITH_ACCOUNTING_PERCENT("broker's CPU, % of that without accounting", false),
     CPU_WITH_PARTITIONS("broker's CPU, ratio to that with 100 partitions", false),
     ALL_CPU_S("broker's CPU with the JIT compilers, s", false),
     COMPILERS_S("JIT compilers' CPU, s", false),

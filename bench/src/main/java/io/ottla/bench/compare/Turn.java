@@ -241,7 +241,8 @@ final class Turn implements AutoCloseable {
         }
     }
 
-    private static LoadReport run(
+    /** Runs one load, and deletes its topic. The times are in seconds. */
+    static LoadReport run(
             List<Target> nodes, String topic, String options, double warmUp, double settle, double seconds)
             throws IOException, InterruptedException {
         Target first = nodes.getFirst();
