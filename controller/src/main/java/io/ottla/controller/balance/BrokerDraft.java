@@ -1,6 +1,7 @@
 package io.ottla.controller.balance;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -14,6 +15,9 @@ import java.util.stream.Stream;
 
 /** A broker with the replicas that the plan gives it so far. */
 final class BrokerDraft {
+    static final Comparator<BrokerDraft> LEAST_BUSY_FIRST =
+            Comparator.comparingLong(BrokerDraft::traffic).thenComparingInt(BrokerDraft::id);
+
     /** A choice among more replicas is hardly better, and makes large clusters slow to plan. */
     private static final int CANDIDATES_MAX = 24;
 
@@ -26,11 +30,25 @@ final class BrokerDraft {
     private final Map<String, Integer> replicasByTopic = new HashMap<>();
     private long bytes;
     private long copiedBytes;
+    /** The bytes per second of the partitions that it leads. */
+    private long traffic;
+
+    private long trafficMax = Long.MAX_VALUE;
+    private int leaderSurplus;
 
     /** @param rackNumber the same for the brokers of one rack, and quicker to compare than its name */
     BrokerDraft(Layout.Broker broker, int rackNumber) {
         this.broker = broker;
         this.rackNumber = rackNumber;
+        this.leaderSurplus = broker.leaderSurplus();
+    }
+
+    /** Returns the brokers with more than this traffic, the busiest first. */
+    static List<BrokerDraft> busierThan(long traffic, List<BrokerDraft> brokers) {
+        return brokers.stream()
+                .filter(broker -> broker.traffic > traffic)
+                .sorted(LEAST_BUSY_FIRST.reversed())
+                .toList();
     }
 
     int id() {
@@ -49,6 +67,42 @@ final class BrokerDraft {
         return bytes;
     }
 
+    long traffic() {
+        return traffic;
+    }
+
+    void addTraffic(long change) {
+        traffic += change;
+    }
+
+    /** Sets the traffic up to which the broker takes leaders for the sake of even counts or bytes. */
+    void limitTraffic(long max) {
+        trafficMax = max;
+    }
+
+    /** Tells if the broker can take this much more traffic within its {@linkplain #limitTraffic limit}. */
+    boolean bears(long moreTraffic) {
+        return moreTraffic == 0 || traffic + moreTraffic <= trafficMax;
+    }
+
+    /** The partitions with traffic that it leads. */
+    List<PartitionDraft> ledHeaviestFirst() {
+        return held.stream()
+                .filter(each -> each.trafficAt(this) > 0)
+                .sorted(Comparator.comparingLong(PartitionDraft::traffic)
+                        .reversed()
+                        .thenComparing(PartitionDraft::name))
+                .toList();
+    }
+
+    int leaderSurplus() {
+        return leaderSurplus;
+    }
+
+    void forgetLeaderSurplus() {
+        leaderSurplus = 0;
+    }
+
     int replicas() {
         return held.size();
     }
@@ -58,7 +112,7 @@ final class BrokerDraft {
     }
 
     boolean isOpen() {
-        return broker.roomBytes() >= 0;
+        return broker.isOpen();
     }
 
     /** Replicas that leave make no room, so the moves are safe in any order. */

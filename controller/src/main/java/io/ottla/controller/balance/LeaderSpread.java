@@ -17,10 +17,13 @@ import java.util.Set;
 /**
  * Evens out the preferred leaders by the order of replicas, which copies nothing. If a busy broker shares no partition
  * with an idle one, a chain of brokers between them each hand one partition on.
+ *
+ * <p>Even traffic outranks even counts. So a broker hands over its lightest partitions, only to a follower that bears
+ * their traffic, and only as far as the counts differ by more than the brokers' {@link LeaderSurplus}.
  */
 final class LeaderSpread {
     private final Map<BrokerDraft, Integer> led = new LinkedHashMap<>();
-    /** The partitions whose leader may change, by leader and follower. No set is empty. */
+    /** The partitions whose leader may change, by leader and follower. The lightest is last, and no set is empty. */
     private final Map<BrokerDraft, Map<BrokerDraft, SequencedSet<PartitionDraft>>> offers = new HashMap<>();
 
     LeaderSpread(List<BrokerDraft> brokers, List<PartitionDraft> all, List<PartitionDraft> changeable) {
@@ -29,17 +32,34 @@ final class LeaderSpread {
             offers.put(broker, new LinkedHashMap<>());
         }
         all.forEach(partition -> led.merge(partition.leader(), 1, Integer::sum));
-        changeable.forEach(this::offer);
+        changeable.stream()
+                .sorted(Comparator.comparingLong(PartitionDraft::traffic).reversed())
+                .forEach(this::offer);
     }
 
-    void even() {
+    /** Returns true after any change. */
+    boolean even() {
+        boolean hasChanged = pass();
+        // With a surplus, a broker that has found no taker may find one after the other brokers' handovers.
+        boolean goesOn = hasChanged && led.keySet().stream().anyMatch(broker -> broker.leaderSurplus() != 0);
+        while (goesOn) {
+            goesOn = pass();
+        }
+        return hasChanged;
+    }
+
+    private boolean pass() {
+        boolean hasChanged = false;
         List<BrokerDraft> givers = new ArrayList<>(led.keySet());
         while (!givers.isEmpty()) {
             BrokerDraft busiest = Collections.max(givers, Comparator.comparing(led::get));
-            if (!relieve(busiest)) {
+            if (relieve(busiest)) {
+                hasChanged = true;
+            } else {
                 givers.remove(busiest);
             }
         }
+        return hasChanged;
     }
 
     /** Searches breadth first for a broker that leads at least two partitions fewer. */
@@ -49,8 +69,10 @@ final class LeaderSpread {
         while (!queue.isEmpty()) {
             BrokerDraft giver = queue.remove();
             Set<BrokerDraft> takers = offers.get(giver).keySet();
-            Optional<BrokerDraft> idle = takers.stream().min(Comparator.comparing(led::get));
-            if (idle.isPresent() && led.get(idle.get()) <= led.get(busy) - 2) {
+            Optional<BrokerDraft> idle = takers.stream()
+                    .filter(taker -> leadsTooFew(taker, busy) && bearsOffer(taker, giver))
+                    .min(Comparator.comparing(led::get));
+            if (idle.isPresent()) {
                 reachedFrom.putIfAbsent(idle.get(), giver);
                 for (BrokerDraft taker = idle.get(); !taker.equals(busy); taker = reachedFrom.get(taker)) {
                     handOver(reachedFrom.get(taker), taker);
@@ -58,12 +80,23 @@ final class LeaderSpread {
                 return true;
             }
             for (BrokerDraft taker : takers) {
-                if (reachedFrom.putIfAbsent(taker, giver) == null) {
+                if (!reachedFrom.containsKey(taker) && bearsOffer(taker, giver)) {
+                    reachedFrom.put(taker, giver);
                     queue.add(taker);
                 }
             }
         }
         return false;
+    }
+
+    /** A surplus only excuses a gap. It never makes one, since the traffic that it was for may be long gone. */
+    private boolean leadsTooFew(BrokerDraft idle, BrokerDraft busy) {
+        long excused = Math.max(0, (long) busy.leaderSurplus() - idle.leaderSurplus());
+        return led.get(busy) - led.get(idle) - excused >= 2;
+    }
+
+    private boolean bearsOffer(BrokerDraft taker, BrokerDraft giver) {
+        return taker.bears(offers.get(giver).get(taker).getLast().traffic());
     }
 
     private void handOver(BrokerDraft from, BrokerDraft to) {
@@ -81,11 +114,14 @@ final class LeaderSpread {
     }
 
     private void offer(PartitionDraft partition) {
-        partition.replicas().stream()
-                .skip(1)
-                .filter(BrokerDraft::isOpen)
-                .forEach(follower -> offers.get(partition.leader())
-                        .computeIfAbsent(follower, unused -> new LinkedHashSet<>())
-                        .add(partition));
+        partition.openFollowers().forEach(follower -> {
+            SequencedSet<PartitionDraft> offered =
+                    offers.get(partition.leader()).computeIfAbsent(follower, unused -> new LinkedHashSet<>());
+            if (offered.isEmpty() || partition.traffic() <= offered.getLast().traffic()) {
+                offered.addLast(partition);
+            } else {
+                offered.addFirst(partition);
+            }
+        });
     }
 }

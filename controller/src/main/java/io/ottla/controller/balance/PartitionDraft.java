@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A partition with the brokers that the plan gives it so far. */
 final class PartitionDraft {
@@ -29,6 +30,21 @@ final class PartitionDraft {
 
     long bytes() {
         return before.bytes();
+    }
+
+    /** In bytes per second. */
+    long traffic() {
+        return before.bytesPerSecond();
+    }
+
+    /** The traffic that the replica on this broker takes along when it moves. */
+    long trafficAt(BrokerDraft broker) {
+        return leader().equals(broker) ? traffic() : 0;
+    }
+
+    /** The followers that may become the leader. */
+    Stream<BrokerDraft> openFollowers() {
+        return replicas.stream().skip(1).filter(BrokerDraft::isOpen);
     }
 
     List<BrokerDraft> replicas() {
@@ -69,11 +85,12 @@ final class PartitionDraft {
         return broker.rack().isPresent() && replicasInRackOf(broker) < rackLimit;
     }
 
-    /** Returns the fullest broker of the racks that hold more replicas than they must. */
+    /** Returns the fullest broker of the racks that hold more replicas than they must. A leader with traffic stays. */
     Optional<BrokerDraft> surplus() {
         // Of equal brokers, the last one is chosen, so that the leader stays.
         return replicas.reversed().stream()
                 .filter(broker -> broker.rack().isPresent() && replicasInRackOf(broker) > rackLimit)
+                .filter(broker -> trafficAt(broker) == 0)
                 .max(Comparator.comparingInt(this::replicasInRackOf).thenComparingInt(BrokerDraft::replicas));
     }
 
@@ -86,12 +103,20 @@ final class PartitionDraft {
         return !replicas.contains(to) && fitsRack(from, to) && to.hasRoomFor(this);
     }
 
+    /** Like {@link #mayMove}, and the taker {@linkplain BrokerDraft#bears bears} the replica's traffic. */
+    boolean mayMoveWithTraffic(BrokerDraft from, BrokerDraft to) {
+        return mayMove(from, to) && to.bears(trafficAt(from));
+    }
+
     void add(BrokerDraft broker) {
         replicas.add(broker);
+        broker.addTraffic(trafficAt(broker));
         broker.add(this);
     }
 
     void move(BrokerDraft from, BrokerDraft to) {
+        to.addTraffic(trafficAt(from));
+        from.addTraffic(-trafficAt(from));
         replicas.set(replicas.indexOf(from), to);
         from.remove(this);
         to.add(this);
@@ -101,12 +126,16 @@ final class PartitionDraft {
     }
 
     void prefer(BrokerDraft leader) {
+        leader().addTraffic(-traffic());
+        leader.addTraffic(traffic());
         Collections.swap(replicas, 0, replicas.indexOf(leader));
     }
 
     Optional<Move> change() {
         List<Integer> ids = replicas.stream().map(BrokerDraft::id).toList();
-        return ids.equals(before.replicas())
+        // A leadership that was handed on and has come back leaves only the followers in another order.
+        return ids.getFirst().equals(before.replicas().getFirst())
+                        && before.replicas().containsAll(ids)
                 ? Optional.empty()
                 : Optional.of(new Move(name(), before.replicas(), ids, bytes()));
     }

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
  * than it has room for. The same layout gives the same plan.
  */
 public final class Planner {
+    /** Even counts and even traffic each make room for the other. They usually settle in two or three rounds. */
+    private static final int ROUNDS_MAX = 10;
+
     private final Layout layout;
     private final List<BrokerDraft> brokers;
     private final List<PartitionDraft> partitions = new ArrayList<>();
@@ -37,11 +40,48 @@ public final class Planner {
         }
     }
 
-    /** Spreads each partition over the racks. Then evens out replicas, bytes and preferred leaders, as far as room allows. */
+    /**
+     * Spreads each partition over the racks. Then evens out replicas, bytes, traffic and preferred leaders, as far as room
+     * allows. Unless the traffic is {@linkplain TrafficLevels#isQuiet quiet}, no broker ends up busier than the busiest
+     * one is now.
+     */
     public static List<Move> balance(Layout layout) {
-        Planner planner = new Planner(layout);
+        TrafficLevels levels = TrafficLevels.of(layout);
+        Planner planner = new Planner(levels.isQuiet() ? layout.withoutTraffic() : layout);
         planner.spreadOverRacks();
-        new ReplicaSpread(planner.brokers).even();
+        if (levels.isQuiet()) {
+            new ReplicaSpread(planner.brokers).even();
+            return planner.finish(planner.partitions);
+        }
+        boolean hasChanged = true;
+        for (int round = 0; hasChanged && round < ROUNDS_MAX; round++) {
+            hasChanged = planner.evenWithTraffic(levels);
+        }
+        return planner.moves();
+    }
+
+    /** Returns true after any change. */
+    private boolean evenWithTraffic(TrafficLevels levels) {
+        limitTraffic(levels);
+        boolean hasEvenedReplicas = new ReplicaSpread(brokers).even();
+        boolean hasEvenedTraffic = new TrafficSpread(brokers, levels).even();
+        if (hasEvenedTraffic) {
+            brokers.forEach(BrokerDraft::forgetLeaderSurplus);
+        }
+        limitTraffic(levels);
+        boolean hasEvenedLeaders = new LeaderSpread(brokers, partitions, partitions).even();
+        return hasEvenedReplicas || hasEvenedTraffic || hasEvenedLeaders;
+    }
+
+    /** For the sake of counts and bytes, no broker may pass the busiest one, or come close to needing relief. */
+    private void limitTraffic(TrafficLevels levels) {
+        long highest = brokers.stream().mapToLong(BrokerDraft::traffic).max().orElse(0);
+        brokers.forEach(broker -> broker.limitTraffic(Math.min(highest, levels.goal())));
+    }
+
+    /** Changes only preferred leaders. */
+    static List<Move> evenLeaderCounts(Layout layout) {
+        Planner planner = new Planner(layout);
         return planner.finish(planner.partitions);
     }
 
@@ -182,6 +222,10 @@ public final class Planner {
 
     private List<Move> finish(List<PartitionDraft> mayChangeLeader) {
         new LeaderSpread(brokers, partitions, mayChangeLeader).even();
+        return moves();
+    }
+
+    private List<Move> moves() {
         return partitions.stream()
                 .flatMap(partition -> partition.change().stream())
                 .sorted(Comparator.comparing(Move::partition))

@@ -28,11 +28,22 @@ final class ReplicaSpread {
         this.brokers = brokers;
     }
 
-    void even() {
-        boolean hasChanged;
-        do {
-            hasChanged = pass(BrokerDraft::replicas, ReplicaSpread::move) || evenBytes();
-        } while (hasChanged);
+    /** Returns true after any change. */
+    boolean even() {
+        boolean hasChanged = false;
+        while (pass(BrokerDraft::replicas, ReplicaSpread::move) || evenBytes()) {
+            hasChanged = true;
+        }
+        return hasChanged;
+    }
+
+    /** Tells if two brokers with these bytes would begin to swap replicas. */
+    static boolean callsForSwaps(long moreBytes, long fewerBytes) {
+        return isWider(moreBytes, fewerBytes, GAP_SHARE_TO_BEGIN);
+    }
+
+    private static boolean isWider(long moreBytes, long fewerBytes, double gapShare) {
+        return moreBytes - fewerBytes > gapShare * Math.max(moreBytes, BROKER_BYTES_MIN);
     }
 
     /** Moves replicas only to these brokers, and only from the others. */
@@ -80,7 +91,7 @@ final class ReplicaSpread {
             return false;
         }
         long idealBytes = (from.bytes() - to.bytes()) / gap;
-        Optional<PartitionDraft> best = from.candidates(each -> each.mayMove(from, to))
+        Optional<PartitionDraft> best = from.candidates(each -> each.mayMoveWithTraffic(from, to))
                 .min(Comparator.comparing((PartitionDraft each) -> each.wasOn(from) && !each.wasOn(to))
                         .thenComparingInt(
                                 each -> Math.max(-2, to.replicasOf(each.topic()) - from.replicasOf(each.topic())))
@@ -92,9 +103,7 @@ final class ReplicaSpread {
     /** Exchanges a large replica for the taker's smallest. */
     private static boolean swap(BrokerDraft from, BrokerDraft to, double gapShare) {
         long gap = from.bytes() - to.bytes();
-        if (gap <= gapShare * Math.max(from.bytes(), BROKER_BYTES_MIN)
-                || !from.mayGiveToRackOf(to)
-                || !to.mayGiveToRackOf(from)) {
+        if (!isWider(from.bytes(), to.bytes(), gapShare) || !from.mayGiveToRackOf(to) || !to.mayGiveToRackOf(from)) {
             return false;
         }
         Optional<PartitionDraft> small = smallestMovable(to, from);
@@ -103,8 +112,8 @@ final class ReplicaSpread {
         }
         ToLongFunction<PartitionDraft> gapAfter =
                 each -> Math.abs(gap - 2 * (each.bytes() - small.get().bytes()));
-        Optional<PartitionDraft> large = from.candidates(
-                        each -> gapAfter.applyAsLong(each) <= gap - SWAP_GAIN_BYTES_MIN && each.mayMove(from, to))
+        Optional<PartitionDraft> large = from.candidates(each ->
+                        gapAfter.applyAsLong(each) <= gap - SWAP_GAIN_BYTES_MIN && each.mayMoveWithTraffic(from, to))
                 .min(Comparator.comparingLong(gapAfter));
         large.ifPresent(partition -> {
             partition.move(from, to);
@@ -115,7 +124,7 @@ final class ReplicaSpread {
 
     private static Optional<PartitionDraft> smallestMovable(BrokerDraft giver, BrokerDraft taker) {
         return giver.partitions()
-                .filter(each -> each.mayMove(giver, taker))
+                .filter(each -> each.mayMoveWithTraffic(giver, taker))
                 .min(Comparator.comparingLong(PartitionDraft::bytes));
     }
 }

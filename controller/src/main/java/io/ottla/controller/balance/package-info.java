@@ -3,7 +3,11 @@
  *
  * <pre>
  *   Layout ──► Planner ──► moves ──► MoveQueue
- *                 │ Takers, ReplicaSpread and LeaderSpread change a draft: BrokerDraft, PartitionDraft
+ *                 │ changes a draft (BrokerDraft, PartitionDraft) by
+ *                 ├─ Takers          racks, drains and added replicas
+ *                 ├─ ReplicaSpread   counts and bytes of replicas
+ *                 ├─ TrafficSpread   traffic: Handovers, then TrafficSwaps, as a Trial within TrafficLevels
+ *                 └─ LeaderSpread    counts of leaders, less their LeaderSurplus
  * </pre>
  */
 package io.ottla.controller.balance;

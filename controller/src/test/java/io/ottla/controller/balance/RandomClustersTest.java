@@ -162,7 +162,7 @@ class RandomClustersTest {
         });
     }
 
-    private static void assertRules(Layout layout, List<Move> moves) {
+    static void assertRules(Layout layout, List<Move> moves) {
         for (Move move : moves) {
             assertThat(Set.copyOf(move.to())).hasSameSizeAs(move.from());
             assertThat(racks(layout, move.to())).isGreaterThanOrEqualTo(racks(layout, move.from()));
@@ -176,7 +176,7 @@ class RandomClustersTest {
         }
     }
 
-    private static long racks(Layout layout, List<Integer> ids) {
+    static long racks(Layout layout, List<Integer> ids) {
         return ids.stream()
                 .map(id -> layout.brokers().get(id).rack())
                 .distinct()
@@ -190,7 +190,7 @@ class RandomClustersTest {
     }
 
     /** Each topic lies on the first few brokers, as in a cluster that has grown. */
-    private static Layout cluster(Random random, long bytesMax, long roomBytesMax) {
+    static Layout cluster(Random random, long bytesMax, long roomBytesMax) {
         int racks = random.nextInt(5);
         List<Layout.Broker> brokers = IntStream.range(0, random.nextInt(3, 13))
                 .mapToObj(id -> new Layout.Broker(
