@@ -10,6 +10,8 @@ import io.ottla.wire.message.CreatePartitionsRequest;
 import io.ottla.wire.message.CreateTopicsRequest;
 import io.ottla.wire.message.DescribeClusterRequest;
 import io.ottla.wire.message.DescribeClusterResponse;
+import io.ottla.wire.message.DescribeLogDirsRequest;
+import io.ottla.wire.message.DescribeLogDirsResponse;
 import io.ottla.wire.message.DescribeProducersRequest;
 import io.ottla.wire.message.DescribeProducersResponse;
 import io.ottla.wire.message.DescribeQuorumRequest;
@@ -115,6 +117,14 @@ public final class PrivateTags {
     /** Asks a broker for its traffic by user and client id. A response to {@link #ACTIVITY} has this field too. */
     @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
     public static final int TRAFFIC_BY_USER = 15_090;
+
+    /** Asks a broker for the traffic of its partitions, and for the leaders that it has for the sake of even traffic. */
+    @CarriedBy({
+        DescribeLogDirsRequest.class,
+        DescribeLogDirsResponse.DescribeLogDirsResult.class,
+        DescribeLogDirsResponse.DescribeLogDirsPartition.class
+    })
+    public static final int LEADER_LOAD = 15_000;
 
     /** Asks what each client has sent to a partition. */
     @CarriedBy({DescribeProducersRequest.class, DescribeProducersResponse.PartitionResponse.class})

@@ -39,7 +39,7 @@ public final class DynamicKeys {
 
     /** The keys in which Ottla's nodes and commands keep their state. */
     private static final Pattern STATE = Pattern.compile("ottla\\.(tier\\.claimed|schemas\\.deleted\\.epoch"
-            + "|balance\\.(cordoned|throttled|settled\\.brokers|drained\\.\\d+)"
+            + "|balance\\.(cordoned|throttled|leader\\.surplus|settled\\.brokers|drained\\.\\d+)"
             + "|mirror\\.[^.]+\\.(topics|groups|acls|throttle|cluster\\.id))");
 
     /** The defaults of topics by which a controller decides. It follows no other own key, except those of TLS. */

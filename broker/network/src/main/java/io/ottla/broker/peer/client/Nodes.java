@@ -67,13 +67,29 @@ public final class Nodes {
     /** @param logs the partitions whose sizes are wanted; null for all */
     public static Reply<List<DescribeLogDirsResult>> folders(
             BrokerCalls brokers, int brokerId, Collection<TopicPartition> logs) throws IOException {
+        return folders(brokers, brokerId, logs, List.of());
+    }
+
+    /** Describes all logs of a broker, and asks for the {@link LeaderLoad}. */
+    public static Reply<List<DescribeLogDirsResult>> foldersWithLoad(BrokerCalls brokers, int brokerId)
+            throws IOException {
+        return folders(brokers, brokerId, null, LeaderLoad.WANTED);
+    }
+
+    private static Reply<List<DescribeLogDirsResult>> folders(
+            BrokerCalls brokers, int brokerId, Collection<TopicPartition> logs, List<RawTaggedField> questions)
+            throws IOException {
         if (brokers.rights().hidesCluster()) {
             return Reply.of(List.of(), ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code(), null);
         }
         BiFunction<String, List<Integer>, DescribableLogDirTopic> topic =
                 (name, own) -> new DescribableLogDirTopic().topic(name).partitions(own);
         var topics = logs == null ? null : Parts.byTopic(logs, TopicPartition::partition, topic);
-        var answer = brokers.ask(brokerId, new DescribeLogDirsRequest().topics(topics), DescribeLogDirsResponse.class);
+        IntFunction<ApiMessage> request = version -> new DescribeLogDirsRequest()
+                .topics(topics)
+                .unknownTaggedFields(ApiKey.DESCRIBE_LOG_DIRS.isFlexible(version) ? questions : List.of());
+        var answer = (DescribeLogDirsResponse)
+                brokers.send(brokerId, new BrokerCalls.Call(ApiKey.DESCRIBE_LOG_DIRS, request, true));
         return Reply.of(answer.results(), answer.errorCode(), null);
     }
 

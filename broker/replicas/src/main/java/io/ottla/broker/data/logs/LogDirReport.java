@@ -25,8 +25,9 @@ public record LogDirReport(
      * @param offsetLag how many offsets the log lacks up to the high watermark. An unfinished copy is compared with the
      *     end of the original log
      * @param isFuture whether this is an unfinished copy, made to move the partition to this folder
+     * @param leaderBytes the traffic that the replica has had as a leader since it was opened
      */
-    public record Log(TopicPartition partition, long sizeBytes, long offsetLag, boolean isFuture) {}
+    public record Log(TopicPartition partition, long sizeBytes, long offsetLag, boolean isFuture, long leaderBytes) {}
 
     /** Describes a folder in use. If the space on its volume cannot be read, the folder is reported as failed. */
     public static LogDirReport of(LogDir dir, boolean isCordoned, List<Log> logs) {

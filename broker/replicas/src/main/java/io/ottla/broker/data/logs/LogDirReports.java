@@ -7,6 +7,7 @@ import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.Shard;
+import io.ottla.controller.balance.LeaderSurplus;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
 import java.nio.file.Path;
@@ -59,6 +60,12 @@ public final class LogDirReports {
         var unused = startEnded.thenRun(() -> gather(whenDone, onFailure));
     }
 
+    /** This broker's {@link LeaderSurplus}. */
+    public int leaderSurplus() {
+        ClusterView view = views.current();
+        return LeaderSurplus.of(view.nodeId(), view.image().configs().ofCluster());
+    }
+
     private void gather(Consumer<List<LogDirReport>> whenDone, Consumer<Throwable> onFailure) {
         Gather.<Shard, List<Located>>start(
                 partitions.shards(),
@@ -79,14 +86,19 @@ public final class LogDirReports {
                 long lag = Math.max(0, partition.log().logEndOffset() - move.copiedTo());
                 logs.add(new Located(
                         move.future().dir().path(),
-                        new LogDirReport.Log(move.partition(), move.copiedBytes(), lag, true)));
+                        new LogDirReport.Log(move.partition(), move.copiedBytes(), lag, true, 0)));
             }
         }
         for (Partition partition : table.allUnsorted()) {
             long lag = Math.max(0, partition.highWatermark() - partition.log().logEndOffset());
             logs.add(new Located(
                     partition.log().folder().getParent(),
-                    new LogDirReport.Log(partition.name(), partition.log().sizeBytes(), lag, false)));
+                    new LogDirReport.Log(
+                            partition.name(),
+                            partition.log().sizeBytes(),
+                            lag,
+                            false,
+                            partition.leaderBytes().get())));
         }
         return logs;
     }

@@ -16,6 +16,7 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,7 @@ public final class Partition {
     private final Uuid topicId;
     private PartitionLog log;
     private final Acknowledgements acknowledgements;
+    private final AtomicLong leaderBytes = new AtomicLong();
     private TopicSettings settings;
     private Leadership leadership;
     /** The followers of this broker; null while it has none, to save memory for partitions with a single replica. */
@@ -378,6 +380,7 @@ public final class Partition {
         }
         if (staged instanceof StageResult.Placed placed) {
             probe.appended(name.topic(), batch, start);
+            leaderBytes.addAndGet(batch.limit() - start);
             acknowledgements.await(placed, acks, to);
         } else {
             to.accept(refuse(staged.error(), batch.remaining()).withReasonOf(staged));
@@ -388,6 +391,14 @@ public final class Partition {
     AppendReply.Refused refuse(ErrorCode error, int bytes) {
         probe.refused(name.topic(), error, bytes);
         return AppendReply.Refused.by(log, error);
+    }
+
+    /**
+     * Counts the bytes that this replica has taken from producers and sent to consumers because it leads. Any thread may
+     * add to the count, since a fetch learns only on another shard which records it sends.
+     */
+    public AtomicLong leaderBytes() {
+        return leaderBytes;
     }
 
     public TrafficProbe probe() {

@@ -116,6 +116,7 @@ final class ShareRead implements WaitingReader {
             return;
         }
         isDone = true;
+        share.partition().leaderBytes().addAndGet(delivery.sizeInBytes());
         result.accept(delivery);
         if (waitsForDisk) {
             afterDisk.run();

@@ -397,6 +397,7 @@ final class Fetch {
         for (int place = 0; place < fetched.size(); place++) {
             int bytes = fetched.get(place).recordsSizeInBytes();
             String topic = names.get(place).topic();
+            fetched.get(place).countAsSent();
             probe.fetched(topic, fetched.get(place).error(), bytes, terms.fromFollower());
             if (fetched.get(place).throttling() == Throttling.REMOTE) {
                 remote().charge(bytes);

@@ -40,6 +40,11 @@ record FetchTerms(
         return follower == null && isolation == Isolation.LOG_END;
     }
 
+    /** True for a consumer that reads from whichever broker leads, and not from the replica in its rack. */
+    boolean followsLeader() {
+        return !fromFollower() && !isForRepair() && (selector == null || selector.equals(ReplicaSelector.LEADER));
+    }
+
     /** A damaged leader asks its followers for the records that it cannot read. */
     boolean isFromLeader(Partition partition, FetchPartition asked) {
         return fromFollower()

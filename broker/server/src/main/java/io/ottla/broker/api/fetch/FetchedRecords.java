@@ -10,6 +10,7 @@ import io.ottla.wire.api.ErrorCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The result of reading one partition. It keeps a file open until the records are sent or released.
@@ -20,6 +21,7 @@ import java.util.OptionalInt;
  * @param readReplica the follower that the client should read from instead
  * @param exhausted true if the fetch must be answered at once, for example because waiting would add no records
  * @param atEnd see {@link FetchedPartition#atEnd}
+ * @param leaderBytes the partition's count of its leader's traffic; null if these records are not part of it
  */
 record FetchedRecords(
         FetchTarget target,
@@ -31,7 +33,8 @@ record FetchedRecords(
         OptionalInt readReplica,
         boolean exhausted,
         boolean atEnd,
-        Throttling throttling)
+        Throttling throttling,
+        AtomicLong leaderBytes)
         implements FetchedPartition {
 
     /** The offsets that the client gets with the records. */
@@ -55,13 +58,24 @@ record FetchedRecords(
                 OptionalInt.empty(),
                 exhausted,
                 false,
-                Throttling.NONE);
+                Throttling.NONE,
+                null);
     }
 
     /** Sends the client to the replica {@code follower}. */
     static FetchedRecords elsewhere(FetchTarget target, Offsets offsets, OptionalInt follower) {
         return new FetchedRecords(
-                target, ErrorCode.NONE, offsets, null, null, Optional.empty(), follower, true, false, Throttling.NONE);
+                target,
+                ErrorCode.NONE,
+                offsets,
+                null,
+                null,
+                Optional.empty(),
+                follower,
+                true,
+                false,
+                Throttling.NONE,
+                null);
     }
 
     static FetchedRecords diverging(FetchTarget target, Offsets offsets, EpochEndOffset epoch) {
@@ -75,7 +89,8 @@ record FetchedRecords(
                 OptionalInt.empty(),
                 true,
                 false,
-                Throttling.NONE);
+                Throttling.NONE,
+                null);
     }
 
     /** Returns this result without its records, which are released. */
@@ -91,7 +106,8 @@ record FetchedRecords(
                 readReplica,
                 exhausted,
                 atEnd,
-                throttling);
+                throttling,
+                null);
     }
 
     /** Like {@link #withoutRecords}, for a follower that is throttled. */
@@ -111,7 +127,8 @@ record FetchedRecords(
                 OptionalInt.empty(),
                 exhausted,
                 false,
-                Throttling.WITHHELD);
+                Throttling.WITHHELD,
+                null);
     }
 
     /** True if a throttle or a lack of files has kept records back. */
@@ -121,7 +138,24 @@ record FetchedRecords(
 
     FetchedRecords asExhausted() {
         return new FetchedRecords(
-                target, error, offsets, records, aborted, divergingEpoch, readReplica, true, atEnd, throttling);
+                target,
+                error,
+                offsets,
+                records,
+                aborted,
+                divergingEpoch,
+                readReplica,
+                true,
+                atEnd,
+                throttling,
+                leaderBytes);
+    }
+
+    /** Notes that the records are sent. Records that were read may also be dropped, as when the fetch waits for more. */
+    void countAsSent() {
+        if (leaderBytes != null) {
+            leaderBytes.addAndGet(recordsSizeInBytes());
+        }
     }
 
     @Override

@@ -85,7 +85,8 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 OptionalInt.empty(),
                 slice.isFollowed() || lacksHighWatermark(offsets),
                 slice.isEmpty() && isAtEnd(offsets),
-                throttling);
+                throttling,
+                !slice.isEmpty() && terms.followsLeader() ? partition.leaderBytes() : null);
     }
 
     /** A consumer may have read further at the source. It waits for the copy, since an error would reset it. */
@@ -131,7 +132,8 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 OptionalInt.empty(),
                 false,
                 false,
-                throttling);
+                throttling,
+                null);
     }
 
     /**

@@ -6,6 +6,7 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.peer.client.LeaderLoad;
 import io.ottla.controller.access.Operation;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
@@ -26,7 +27,8 @@ import java.util.function.Predicate;
 
 /**
  * DescribeLogDirs, versions 1 to 5: returns all data folders, including failed ones, with the requested partitions in
- * them. For a partition that is being moved to another folder, the new copy is listed as well.
+ * them. For a partition that is being moved to another folder, the new copy is listed as well. A request may
+ * also ask for the {@link LeaderLoad}.
  */
 public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest, DescribeLogDirsResponse> {
     /** Earlier responses have errors only for single folders. */
@@ -53,9 +55,12 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
     public void handle(
             RequestContext context, DescribeLogDirsRequest request, Responder<DescribeLogDirsResponse> responder) {
         Predicate<TopicPartition> wanted = wanted(request);
+        boolean withLoad = LeaderLoad.isWanted(request);
         reports.request(
                 found -> responder.send(new DescribeLogDirsResponse()
-                        .results(found.stream().map(dir -> result(dir, wanted)).toList())),
+                        .results(found.stream()
+                                .map(dir -> result(dir, wanted, withLoad))
+                                .toList())),
                 responder::fail);
     }
 
@@ -70,13 +75,14 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
         return named::contains;
     }
 
-    private static DescribeLogDirsResult result(LogDirReport dir, Predicate<TopicPartition> wanted) {
+    private DescribeLogDirsResult result(LogDirReport dir, Predicate<TopicPartition> wanted, boolean withLoad) {
         DescribeLogDirsResult result = new DescribeLogDirsResult()
                 .logDir(dir.path().toAbsolutePath().toString())
                 .errorCode(dir.error().code())
                 .totalBytes(dir.totalBytes())
                 .usableBytes(dir.usableBytes())
-                .isCordoned(dir.cordoned());
+                .isCordoned(dir.cordoned())
+                .unknownTaggedFields(withLoad ? LeaderLoad.fields(reports.leaderSurplus()) : List.of());
         Map<String, DescribeLogDirsTopic> topics = new TreeMap<>();
         for (LogDirReport.Log log : dir.logs()) {
             if (wanted.test(log.partition())) {
@@ -86,7 +92,11 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
                                 .partitionIndex(log.partition().partition())
                                 .partitionSize(log.sizeBytes())
                                 .offsetLag(log.offsetLag())
-                                .isFutureKey(log.isFuture()));
+                                .isFutureKey(log.isFuture())
+                                .unknownTaggedFields(
+                                        withLoad && log.leaderBytes() > 0
+                                                ? LeaderLoad.fields(log.leaderBytes())
+                                                : List.of()));
             }
         }
         return result.topics(new ArrayList<>(topics.values()));

@@ -45,6 +45,16 @@ class FollowerFetchTest {
         assertThat(Records.values(data.records())).containsExactly("0:a");
     }
 
+    @Test
+    void copiesForFollowersAreNotTheLeadersTraffic() {
+        topic.produce("a");
+        topic.broker.settle();
+
+        int bytes = topic.fetch(TWO, 0).records().sizeInBytes();
+
+        assertThat(topic.partition().leaderBytes()).hasPositiveValue().hasValue(bytes);
+    }
+
     /** A negative replica id means a consumer. Usually the id is -1. */
     @ParameterizedTest
     @ValueSource(ints = {-1, -2, -3})

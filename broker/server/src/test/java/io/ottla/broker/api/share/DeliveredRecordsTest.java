@@ -44,6 +44,17 @@ class DeliveredRecordsTest {
     }
 
     @Test
+    void deliveredRecordsCountAsTheLeadersTraffic() {
+        queue.append(0, "a", "b");
+        long written = log().sizeBytes();
+
+        queue.worker(0).fetch();
+
+        assertThat(queue.broker.partition(SimulatedQueue.TOPIC, 0).leaderBytes())
+                .hasValue(2 * written);
+    }
+
+    @Test
     void busyPartitionsTakeTurns() {
         queue.append(0, "a", "b");
         queue.append(1, "c", "d");

@@ -288,6 +288,7 @@ final class CopiedBatches {
             return Setback.fault("the mirror's log directory has too little room");
         }
         int epoch = partition.leadership().epoch();
+        partition.leaderBytes().addAndGet(batch.remaining());
         return partition.log().stage(batch, AppendOrigin.MIRROR, epoch, nowMs) instanceof StageResult.Rejected rejected
                 ? Setback.fault("the mirror's log refuses a batch: " + rejected.message())
                 : Optional.empty();
