@@ -9,6 +9,7 @@ import io.ottla.broker.observe.status.sign.SignsField;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.text.Times;
 import io.ottla.controller.balance.BalanceException;
 import io.ottla.option.Arguments;
 import io.ottla.option.Option;
@@ -19,6 +20,9 @@ import java.util.List;
 
 /** The commands {@code ottla balance} and {@code ottla drain}. */
 final class BalanceProgram extends ClientCommand {
+    private static final long MEASURE_MS_MIN = 1_000;
+    private static final long MEASURE_MS_MAX = 86_400_000;
+
     private static final Option<Boolean> APPLY =
             Option.flag("--apply", "Makes the moves. After Ctrl-C, the same command goes on.");
     private static final Option<Boolean> DRY_RUN = Option.flag("--dry-run", "Only shows the moves, even with --apply.");
@@ -35,6 +39,12 @@ final class BalanceProgram extends ClientCommand {
     private static final Option<List<String>> TOPIC = Option.text(
                     "--topic", "NAME", "Limits --replicas to these topics, separated by commas.")
             .commaSeparated();
+    private static final Option<Long> MEASURE = Option.of(
+            "--measure",
+            "DURATION",
+            BalanceProgram::measureMs,
+            "How long to measure the traffic, such as 5m; " + Goal.Even.USUAL_MEASURE_MS / 1000
+                    + "s by default. 0 leaves the traffic out.");
     private static final Option<List<Integer>> IDS =
             Option.argument("ID", Integer.class, "The node.id of each broker.").commaSeparated();
     private static final Option<List<String>> RACK = Option.text(
@@ -53,13 +63,24 @@ final class BalanceProgram extends ClientCommand {
                 ? command("Shows the moves that empty brokers. With --apply, it also cordons the brokers.")
                         .with(IDS, RACK, FEWER_RACKS)
                 : command(
-                                "Shows the moves that spread partitions over the racks, and even out leaders, replicas and bytes.")
-                        .with(REPLICAS, TOPIC);
+                                "Shows the moves that spread partitions over the racks, and even out traffic, leaders, replicas and bytes.")
+                        .with(MEASURE, REPLICAS, TOPIC);
     }
 
     private static Usage command(String description) {
         return client(description, "Changes nothing without --apply. Works on Kafka, too.")
                 .with(APPLY, DRY_RUN, THROTTLE, KEEP_FREE);
+    }
+
+    private static long measureMs(String typed) {
+        if (typed.matches("0+[smh]?")) {
+            return 0;
+        }
+        long ms = Times.durationMs(typed);
+        if (ms < MEASURE_MS_MIN || ms > MEASURE_MS_MAX) {
+            throw new IllegalArgumentException("'" + typed + "' is not between 1s and 1d");
+        }
+        return ms;
     }
 
     private static Goal goal(Arguments parsed) {
@@ -68,10 +89,11 @@ final class BalanceProgram extends ClientCommand {
             return new Goal.Drain(parsed.all(IDS), parsed.all(RACK), parsed.has(FEWER_RACKS));
         }
         if (parsed.has(REPLICAS)) {
+            parsed.require(!parsed.has(MEASURE), REPLICAS + " does not look at traffic; leave out " + MEASURE);
             return new Goal.Raise(parsed.all(TOPIC), parsed.get(REPLICAS));
         }
         parsed.require(!parsed.has(TOPIC), TOPIC + " needs " + REPLICAS);
-        return new Goal.Even();
+        return new Goal.Even(parsed.valueOr(MEASURE, Goal.Even.USUAL_MEASURE_MS));
     }
 
     @Override

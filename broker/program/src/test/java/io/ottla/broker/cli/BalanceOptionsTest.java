@@ -18,6 +18,9 @@ class BalanceOptionsTest {
         "balance --throttle 0, from 1 on",
         "balance --throttle 10M, not a number of bytes",
         "balance --keep-free 101, from 0 to 100",
+        "balance --measure 20, no duration",
+        "balance --measure 2d, between 1s and 1d",
+        "balance --measure 1m --replicas 3, leave out --measure",
         "balance --topic one, needs --replicas"
     })
     void aWrongOptionIsNamed(String command, String message) throws InterruptedException {

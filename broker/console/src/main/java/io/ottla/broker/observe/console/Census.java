@@ -4,6 +4,7 @@ import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
 import io.ottla.broker.observe.console.share.Copies;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.LeaderLoad;
 import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.broker.peer.client.Reply;
@@ -249,7 +250,7 @@ final class Census implements AutoCloseable {
     private Stored storedAt(
             int broker, Map<TopicPartition, MetadataResponse.MetadataResponsePartition> partitions, Set<String> listed)
             throws IOException {
-        var reply = Nodes.folders(client, broker, null);
+        var reply = Nodes.foldersWithLoad(client, broker);
         Map<TopicPartition, Long> ledBytes = new HashMap<>();
         Nodes.logs(reply.value()).forEach(log -> {
             var known = partitions.get(log.partition());
@@ -280,7 +281,14 @@ final class Census implements AutoCloseable {
         String error = dir.errorCode() == ErrorCode.NONE.code()
                 ? null
                 : ErrorCode.forCode(dir.errorCode()).text();
-        return new Snapshot.Folder(broker, dir.logDir(), dir.totalBytes(), dir.usableBytes(), error, dir.isCordoned());
+        return new Snapshot.Folder(
+                broker,
+                dir.logDir(),
+                dir.totalBytes(),
+                dir.usableBytes(),
+                error,
+                dir.isCordoned(),
+                LeaderLoad.surplusIn(dir).orElse(0));
     }
 
     private Snapshot.Topic topic(MetadataResponse.MetadataResponseTopic topic, Map<TopicPartition, Long> ends) {

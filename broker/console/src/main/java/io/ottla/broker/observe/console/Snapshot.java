@@ -135,9 +135,10 @@ record Snapshot(
         }
         Imbalance imbalance = new Imbalance();
         for (Broker broker : brokers) {
-            if (folders.stream().anyMatch(folder -> folder.brokerId() == broker.id() && !folder.isCordoned())) {
-                imbalance.addBroker(broker.id(), broker.rack());
-            }
+            folders.stream()
+                    .filter(folder -> folder.brokerId() == broker.id() && !folder.isCordoned())
+                    .findFirst()
+                    .ifPresent(folder -> imbalance.addBroker(broker.id(), broker.rack(), folder.leaderSurplus()));
         }
         for (Topic topic : topics.values()) {
             topic.partitions().forEach(partition -> imbalance.addPartition(partition.leader(), partition.replicas()));
@@ -165,8 +166,16 @@ record Snapshot(
      *
      * @param error the reason why the broker cannot use the folder; null if it can
      * @param isCordoned true if it takes no new replicas
+     * @param leaderSurplus the leaders that {@code ottla balance} has given the broker above the mean count, or below it
      */
-    record Folder(int brokerId, String path, long totalBytes, long usableBytes, String error, boolean isCordoned) {}
+    record Folder(
+            int brokerId,
+            String path,
+            long totalBytes,
+            long usableBytes,
+            String error,
+            boolean isCordoned,
+            int leaderSurplus) {}
 
     record Topic(String name, Uuid id, boolean isInternal, List<Partition> partitions) {
         /** Negative if it is unknown. */

@@ -22,8 +22,8 @@ class StrainTest {
     private static List<Condition> conditions(boolean isSecondCordoned, Snapshot.Sight sight) {
         var brokers = List.of(new Snapshot.Broker(1, "a", 1, null), new Snapshot.Broker(2, "b", 1, null));
         var folders = List.of(
-                new Snapshot.Folder(1, "/", 9, 9, null, false),
-                new Snapshot.Folder(2, "/", 9, 9, null, isSecondCordoned));
+                new Snapshot.Folder(1, "/", 9, 9, null, false, 0),
+                new Snapshot.Folder(2, "/", 9, 9, null, isSecondCordoned, 0));
         Facts facts = new Facts();
         facts.groups.add(new Group("slow", "classic", false, 1_200, true));
         facts.groups.add(new Group("left", "classic", true, 11, true));

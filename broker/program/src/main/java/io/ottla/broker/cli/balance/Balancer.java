@@ -8,6 +8,7 @@ import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.controller.balance.BalanceException;
 import io.ottla.controller.balance.Layout;
+import io.ottla.controller.balance.LeaderSurplus;
 import io.ottla.controller.balance.Move;
 import io.ottla.controller.balance.Planner;
 import io.ottla.storage.TopicPartition;
@@ -45,26 +46,60 @@ public final class Balancer {
     }
 
     /** Changes nothing. */
-    public Plan show(Goal goal) throws IOException {
+    public Plan show(Goal goal) throws IOException, InterruptedException {
         Snapshot now = Snapshot.of(cluster);
         if (!now.moving().isEmpty()) {
             PlanReport.lines(now, now.moving()).forEach(out);
             out.accept("These moves are under way. With --apply, the command waits for them, and plans the rest.");
-            return new Plan(Plan.State.MOVING, now, now.moving());
+            return new Plan(Plan.State.MOVING, now, now.moving(), Traffic.Kind.UNKNOWN);
         }
+        Traffic traffic = measure(goal, now);
+        now = now.withTraffic(traffic.bytesPerSecond());
         List<Move> moves = plan(goal, now);
+        TrafficNotes notes = new TrafficNotes(now.layout().after(moves), cluster.connectionOptions());
         if (!moves.isEmpty()) {
             out.accept("Nothing was changed. Add --apply to make these moves.");
         }
+        notes.lines().forEach(out);
         warnOfCrowding(goal, now, moves);
-        return new Plan(Plan.State.PLANNED, now, moves);
+        return new Plan(Plan.State.PLANNED, now, moves, traffic.kind());
     }
 
     /** Waits for the moves that are under way, and then plans and makes the rest. */
     public Plan apply(Goal goal, Optional<Long> bytesPerSecond) throws IOException, InterruptedException {
-        Snapshot now = Snapshot.of(cluster);
         Throttle throttle = new Throttle(cluster, bytesPerSecond);
         Mover mover = new Mover(cluster, throttle, clock, out, bar);
+        Snapshot now = awaitMoves(goal, Snapshot.of(cluster), mover, throttle, bytesPerSecond.isEmpty());
+        Traffic traffic = measure(goal, now);
+        if (traffic.hasTakenTime()) {
+            // An operator or the cluster itself may have begun moves during the measurement.
+            now = awaitMoves(goal, mover.snapshot(), mover, throttle, bytesPerSecond.isEmpty());
+        }
+        now = now.withTraffic(traffic.bytesPerSecond());
+        List<Move> moves = plan(goal, now);
+        TrafficNotes notes = new TrafficNotes(now.layout().after(moves), cluster.connectionOptions());
+        if (!notes.surplus().equals(LeaderSurplus.storedIn(now.layout()))) {
+            mover.store(notes.surplus());
+        }
+        if (goal instanceof Goal.Drain) {
+            // A broker may have joined the rack during the wait.
+            Set<Integer> emptied = drainedBy(goal, now);
+            mover.cordon(toCordon(now, emptied));
+            mover.make(moves);
+            confirmEmpty(emptied);
+        } else if (!moves.isEmpty()) {
+            mover.make(moves);
+            out.accept("Done.");
+        }
+        notes.lines().forEach(out);
+        warnOfCrowding(goal, now, moves);
+        return new Plan(Plan.State.DONE, now, moves, traffic.kind());
+    }
+
+    /** Returns the cluster once no moves are under way, and their throttle is gone. */
+    private Snapshot awaitMoves(Goal goal, Snapshot first, Mover mover, Throttle throttle, boolean keepsRate)
+            throws IOException, InterruptedException {
+        Snapshot now = first;
         mover.takeOverThrottle(now.topics());
         if (throttle.isSet() && now.moving().isEmpty()) {
             // Another command may be about to begin the moves for this throttle.
@@ -82,7 +117,7 @@ public final class Balancer {
             if (contrary.isEmpty()) {
                 out.accept("Going on with the moves that are under way: "
                         + now.moving().size() + "."
-                        + (bytesPerSecond.isEmpty() ? " They keep their rate; --throttle sets another." : ""));
+                        + (keepsRate ? " They keep their rate; --throttle sets another." : ""));
                 mover.resume(now.moving());
             } else {
                 out.accept(
@@ -94,19 +129,17 @@ public final class Balancer {
             now = mover.snapshot();
         }
         mover.removeThrottle();
-        List<Move> moves = plan(goal, now);
-        if (goal instanceof Goal.Drain) {
-            // A broker may have joined the rack during the wait.
-            Set<Integer> emptied = drainedBy(goal, now);
-            mover.cordon(toCordon(now, emptied));
-            mover.make(moves);
-            confirmEmpty(emptied);
-        } else if (!moves.isEmpty()) {
-            mover.make(moves);
-            out.accept("Done.");
+        return now;
+    }
+
+    private Traffic measure(Goal goal, Snapshot now) throws InterruptedException {
+        if (!(goal instanceof Goal.Even even) || even.measureMs() == 0) {
+            return Traffic.UNKNOWN;
         }
-        warnOfCrowding(goal, now, moves);
-        return new Plan(Plan.State.DONE, now, moves);
+        checkAllRun(now);
+        return cluster.running().size() < 2
+                ? Traffic.UNKNOWN
+                : new TrafficMeter(cluster, clock, out).measure(now, even.measureMs());
     }
 
     private static Set<Integer> drainedBy(Goal goal, Snapshot now) {
@@ -152,6 +185,10 @@ public final class Balancer {
                     .forEach(id -> out.accept(
                             "Broker " + id + " is cordoned, and gets no replicas. " + Cordon.toTakeBack(cluster, id)));
         }
+        if (goal instanceof Goal.Even) {
+            TrafficNotes.onStoredSurplus(now.layout(), cluster.connectionOptions())
+                    .ifPresent(out);
+        }
         PlanReport.lines(now, moves).forEach(out);
         return moves;
     }
@@ -166,6 +203,11 @@ public final class Balancer {
     }
 
     private List<Move> even(Snapshot now) {
+        checkAllRun(now);
+        return now.withElections(Planner.balance(now.layout()));
+    }
+
+    private void checkAllRun(Snapshot now) {
         List<Integer> missed = now.layout().partitions().stream()
                 .flatMap(each -> each.replicas().stream())
                 .filter(now.absent()::contains)
@@ -176,7 +218,6 @@ public final class Balancer {
             throw new BalanceException("the brokers " + missed + " have replicas and are not running; start them"
                     + adviceOnDrain(now, missed));
         }
-        return now.withElections(Planner.balance(now.layout()));
     }
 
     /** Plans the drain of these brokers, and advises it only if it would work. */

@@ -11,8 +11,18 @@ import java.util.TreeSet;
 
 /** The state that a command brings about. */
 public sealed interface Goal {
-    /** Each partition is spread over the racks, and leaders, replicas and bytes are even. */
-    record Even() implements Goal {}
+    /**
+     * Each partition is spread over the racks, and leaders, replicas, bytes and traffic are even.
+     *
+     * @param measureMs how long to measure the traffic; 0 to leave the traffic out
+     */
+    record Even(long measureMs) implements Goal {
+        public static final long USUAL_MEASURE_MS = 20_000;
+
+        public Even() {
+            this(USUAL_MEASURE_MS);
+        }
+    }
 
     /**
      * Some brokers have no replicas.

@@ -7,6 +7,7 @@ import io.ottla.broker.control.balance.Throttle;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.controller.balance.BalanceException;
+import io.ottla.controller.balance.LeaderSurplus;
 import io.ottla.controller.balance.Move;
 import io.ottla.controller.balance.MoveQueue;
 import io.ottla.storage.TopicPartition;
@@ -126,6 +127,16 @@ final class Mover {
         } catch (BalanceException refused) {
             out.accept(
                     "If broker " + brokerId + " is new, the cluster may still fill it: " + refused.getMessage() + ".");
+        }
+    }
+
+    /** The moves go on without the right to do this. */
+    void store(LeaderSurplus surplus) throws IOException, InterruptedException {
+        try {
+            retry(List.of(), states -> cluster.store(surplus));
+        } catch (BalanceException refused) {
+            out.accept("The cluster cannot note which counts of leaders suit the traffic: " + refused.getMessage()
+                    + ". So the console may warn of these counts, and a later run on an idle cluster may change them.");
         }
     }
 

@@ -14,28 +14,37 @@ import java.util.TreeMap;
 
 /** Describes moves, and the load of each broker and rack before and after them. */
 final class PlanReport {
-    private static final String ROW = "%-7s %-12s %-14s %-14s %-22s %s";
+    private static final String ROW = "%-7s %-12s %-14s %-14s %-22s %s%s";
+    private static final String TRAFFIC_COLUMN = "%-18s ";
     private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB", "PB", "EB");
 
-    private record Load(int leaders, int replicas, long bytes) {
-        static final Load NONE = new Load(0, 0, 0);
+    private record Load(int leaders, int replicas, long bytes, long bytesPerSecond) {
+        static final Load NONE = new Load(0, 0, 0, 0);
 
         Load plus(Load other) {
-            return new Load(leaders + other.leaders, replicas + other.replicas, bytes + other.bytes);
+            return new Load(
+                    leaders + other.leaders,
+                    replicas + other.replicas,
+                    bytes + other.bytes,
+                    bytesPerSecond + other.bytesPerSecond);
         }
 
-        JsonObject toJson() {
+        JsonObject toJson(boolean hasTraffic) {
             return new JsonObject()
                     .put("leaders", leaders)
                     .put("replicas", replicas)
-                    .put("bytes", bytes);
+                    .put("bytes", bytes)
+                    .putKnown("bytesPerSecond", hasTraffic ? bytesPerSecond : -1);
         }
     }
 
     private final Map<Integer, Load> before;
     private final Map<Integer, Load> after;
+    /** 0 unless the traffic counts. */
+    private final long totalBytesPerSecond;
 
     private PlanReport(Snapshot now, List<Move> moves) {
+        totalBytesPerSecond = now.layout().bytesPerSecond();
         Map<TopicPartition, Integer> leaders = new HashMap<>();
         now.states().forEach((name, state) -> leaders.put(name, state.leaderId()));
         before = loads(now.layout(), leaders);
@@ -70,18 +79,26 @@ final class PlanReport {
                                 "before",
                                 report.before
                                         .getOrDefault(broker.id(), Load.NONE)
-                                        .toJson())
+                                        .toJson(report.hasTraffic()))
                         .put(
                                 "after",
                                 report.after
                                         .getOrDefault(broker.id(), Load.NONE)
-                                        .toJson()))
+                                        .toJson(report.hasTraffic())))
                 .toList();
+    }
+
+    private boolean hasTraffic() {
+        return totalBytesPerSecond > 0;
+    }
+
+    private String trafficCell(String text) {
+        return hasTraffic() ? TRAFFIC_COLUMN.formatted(text) : "";
     }
 
     private List<String> table(Snapshot now) {
         List<String> rows = new ArrayList<>();
-        rows.add(ROW.formatted("broker", "rack", "leaders", "replicas", "bytes", "room"));
+        rows.add(ROW.formatted("broker", "rack", "leaders", "replicas", "bytes", trafficCell("traffic"), "room"));
         Map<String, List<Integer>> racks = new TreeMap<>();
         for (Layout.Broker broker : now.layout().brokers()) {
             String closed = now.absent().contains(broker.id()) ? "not running" : "cordoned";
@@ -107,6 +124,9 @@ final class PlanReport {
                         change(old.leaders(), planned.leaders()),
                         change(old.replicas(), planned.replicas()),
                         change(size(old.bytes()), size(planned.bytes())),
+                        trafficCell(change(
+                                share(old.bytesPerSecond(), totalBytesPerSecond),
+                                share(planned.bytesPerSecond(), totalBytesPerSecond))),
                         room)
                 .stripTrailing();
     }
@@ -115,8 +135,8 @@ final class PlanReport {
         Map<Integer, Load> loads = new HashMap<>();
         for (Layout.Partition partition : layout.partitions()) {
             for (int id : partition.replicas()) {
-                loads.merge(
-                        id, new Load(leaders.get(partition.name()) == id ? 1 : 0, 1, partition.bytes()), Load::plus);
+                int leads = leaders.get(partition.name()) == id ? 1 : 0;
+                loads.merge(id, new Load(leads, 1, partition.bytes(), leads * partition.bytesPerSecond()), Load::plus);
             }
         }
         return loads;
@@ -124,6 +144,11 @@ final class PlanReport {
 
     private static String change(Object old, Object planned) {
         return old.equals(planned) ? old.toString() : old + " -> " + planned;
+    }
+
+    /** Such as "35.0 %". */
+    static String share(long part, long total) {
+        return String.format(Locale.ROOT, "%.1f %%", 100.0 * part / Math.max(1, total));
     }
 
     static String size(long bytes) {

@@ -3,8 +3,9 @@
  * kill, even from another machine.
  *
  * <pre>
- *   Balancer: Snapshot ──► Goal ──► moves ──► PlanReport
- *                                     └─────► Mover, with Progress ──► control.balance
+ *   Balancer: Snapshot ──► Goal ──► moves ──► PlanReport, TrafficNotes
+ *                ▲                    └─────► Mover, with Progress ──► control.balance
+ *             Traffic ◄── SteadyRates ◄── TrafficMeter
  * </pre>
  */
 package io.ottla.broker.cli.balance;

@@ -3,6 +3,7 @@ package io.ottla.broker.control.balance;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Configs.Edit;
+import io.ottla.broker.peer.client.LeaderLoad;
 import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Reassignments;
 import io.ottla.broker.peer.client.Reply;
@@ -10,6 +11,7 @@ import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.text.ShellWord;
 import io.ottla.controller.balance.BalanceException;
 import io.ottla.controller.balance.Layout;
+import io.ottla.controller.balance.LeaderSurplus;
 import io.ottla.controller.balance.Move;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.TopicPartition;
@@ -17,6 +19,7 @@ import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.AlterPartitionReassignmentsResponse;
+import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import io.ottla.wire.message.ElectLeadersResponse;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.ottla.wire.message.MetadataResponse;
@@ -68,8 +71,11 @@ public final class ClusterAdmin {
     private final long keepFreePercent;
     private final Map<Integer, MetadataResponseBroker> running = new TreeMap<>();
 
-    /** @param roomBytes as in {@link Layout.Broker} */
-    public record Disks(long roomBytes, Map<TopicPartition, Long> sizes) {}
+    /**
+     * @param roomBytes as in {@link Layout.Broker}
+     * @param load empty if the broker does not tell it, or if only some logs were asked for
+     */
+    public record Disks(long roomBytes, Map<TopicPartition, Long> sizes, Optional<LeaderLoad> load) {}
 
     /**
      * For a command.
@@ -129,24 +135,28 @@ public final class ClusterAdmin {
 
     /** Returns the sizes of all logs of a broker. */
     public Disks disks(int brokerId) throws IOException {
-        return askForDisks(brokerId, null);
+        return disksIn(brokerId, Nodes.foldersWithLoad(this::send, brokerId));
     }
 
     /** Returns only the sizes of the moves' logs. */
     public Disks disks(int brokerId, List<Move> moves) throws IOException {
-        return askForDisks(brokerId, moves.stream().map(Move::partition).toList());
+        return disksIn(
+                brokerId,
+                Nodes.folders(
+                        this::send,
+                        brokerId,
+                        moves.stream().map(Move::partition).toList()));
     }
 
     /** The broker chooses the folder of a new replica, so its room is that of its fullest folder. */
-    private Disks askForDisks(int brokerId, List<TopicPartition> logs) throws IOException {
-        var folders =
-                check("describe the log directories of broker " + brokerId, Nodes.folders(this::send, brokerId, logs));
+    private Disks disksIn(int brokerId, Reply<List<DescribeLogDirsResult>> reply) throws IOException {
+        var folders = check("describe the log directories of broker " + brokerId, reply);
         long roomBytes = folders.stream()
                 .filter(folder -> folder.errorCode() == ErrorCode.NONE.code() && !folder.isCordoned())
                 .mapToLong(folder -> Math.max(0, folder.usableBytes() - folder.totalBytes() / 100 * keepFreePercent))
                 .min()
                 .orElse(Layout.Broker.CLOSED);
-        return new Disks(roomBytes, Nodes.sizes(folders));
+        return new Disks(roomBytes, Nodes.sizes(folders), LeaderLoad.in(folders));
     }
 
     /** Returns the reassignments in progress, without their sizes. */
@@ -249,6 +259,15 @@ public final class ClusterAdmin {
             configure(
                     ConfigResource.CLUSTER_DEFAULT, List.of(Edit.SET.of(Newcomers.DRAINED_PREFIX + brokerId, "true")));
         }
+    }
+
+    public void store(LeaderSurplus surplus) throws IOException {
+        configure(
+                ConfigResource.CLUSTER_DEFAULT,
+                List.of(
+                        surplus.isEmpty()
+                                ? Edit.DELETE.of(LeaderSurplus.KEY, null)
+                                : Edit.SET.of(LeaderSurplus.KEY, surplus.toValue())));
     }
 
     /** Makes all changes at once. */

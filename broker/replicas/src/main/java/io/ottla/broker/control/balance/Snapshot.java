@@ -1,5 +1,6 @@
 package io.ottla.broker.control.balance;
 
+import io.ottla.broker.peer.client.LeaderLoad;
 import io.ottla.controller.balance.Layout;
 import io.ottla.controller.balance.Move;
 import io.ottla.storage.TopicPartition;
@@ -32,7 +33,9 @@ public record Snapshot(
         for (var broker : cluster.running().values()) {
             ClusterAdmin.Disks disks = cluster.disks(broker.nodeId());
             disks.sizes().forEach((name, bytes) -> sizes.merge(name, bytes, Math::max));
-            brokers.add(new Layout.Broker(broker.nodeId(), Optional.ofNullable(broker.rack()), disks.roomBytes()));
+            int surplus = disks.load().map(LeaderLoad::surplus).orElse(0);
+            brokers.add(
+                    new Layout.Broker(broker.nodeId(), Optional.ofNullable(broker.rack()), disks.roomBytes(), surplus));
         }
         List<Layout.Partition> partitions = new ArrayList<>();
         Map<Integer, Optional<String>> racks = cluster.racks();
@@ -52,6 +55,10 @@ public record Snapshot(
                         .map(move -> new Move(
                                 move.partition(), move.from(), move.to(), sizes.getOrDefault(move.partition(), 0L)))
                         .toList());
+    }
+
+    public Snapshot withTraffic(Map<TopicPartition, Long> bytesPerSecond) {
+        return new Snapshot(layout.withTraffic(bytesPerSecond), states, absent, moving);
     }
 
     public Set<String> topics() {

@@ -28,6 +28,7 @@ public final class Imbalance {
     private static final class Broker {
         final int id;
         final String rack;
+        final int leaderSurplus;
 
         /** The brokers that could lead one of the partitions that this one leads. */
         final Set<Integer> successors = new HashSet<>();
@@ -35,8 +36,9 @@ public final class Imbalance {
         int replicas;
         int leads;
 
-        Broker(int id, String rack) {
+        Broker(int id, String rack, int leaderSurplus) {
             this.id = id;
+            this.leaderSurplus = leaderSurplus;
             this.rack = rack;
         }
     }
@@ -45,9 +47,10 @@ public final class Imbalance {
      * Adds a broker that takes replicas. Called before {@link #addPartition}.
      *
      * @param rack null if it has none
+     * @param leaderSurplus the leaders that it has above the mean count, or below it, for the sake of even traffic
      */
-    public void addBroker(int id, String rack) {
-        brokers.put(id, new Broker(id, Objects.requireNonNullElse(rack, "")));
+    public void addBroker(int id, String rack, int leaderSurplus) {
+        brokers.put(id, new Broker(id, Objects.requireNonNullElse(rack, ""), leaderSurplus));
     }
 
     public void addPartition(int leader, List<Integer> replicas) {
@@ -67,7 +70,13 @@ public final class Imbalance {
     /** Describes the imbalance of replicas, or else that of leaders; empty if there is none. */
     public Optional<String> sentence() {
         return find("Replicas", broker -> broker.replicas, this::canMove)
-                .or(() -> find("Leaders", broker -> broker.leads, (from, to) -> from.successors.contains(to.id)));
+                .or(() -> find("Leaders", broker -> broker.leads, Imbalance::canHandOver));
+    }
+
+    /** A gap that {@code ottla balance} has made for the sake of even traffic is no imbalance. */
+    private static boolean canHandOver(Broker from, Broker to) {
+        return from.successors.contains(to.id)
+                && (from.leads - from.leaderSurplus) - (to.leads - to.leaderSurplus) > DIFFERENCE_MAX;
     }
 
     /** A rack with fewer brokers must hold as many replicas as the others. */

@@ -24,7 +24,7 @@ class ImbalanceTest {
     void racksAndSmallDifferencesAreNoImbalance(String racks, String partitions, String expected) {
         Imbalance imbalance = new Imbalance();
         for (int id = 1; id <= racks.length(); id++) {
-            imbalance.addBroker(id, racks.substring(id - 1, id));
+            imbalance.addBroker(id, racks.substring(id - 1, id), 0);
         }
         for (String digits : partitions.split(" ", -1)) {
             List<Integer> replicas =
@@ -33,5 +33,19 @@ class ImbalanceTest {
         }
 
         assertThat(imbalance.sentence()).isEqualTo(Optional.ofNullable(expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, false", "8, true"})
+    void onlyLeadersBeyondTheSurplusForEvenTrafficAreAnImbalance(int leadsOfSecond, boolean isNamed) {
+        Imbalance imbalance = new Imbalance();
+        imbalance.addBroker(1, null, -2);
+        imbalance.addBroker(2, null, 2);
+        imbalance.addPartition(1, List.of(1, 2));
+        for (int led = 0; led < leadsOfSecond; led++) {
+            imbalance.addPartition(2, List.of(2, 1));
+        }
+
+        assertThat(imbalance.sentence().isPresent()).isEqualTo(isNamed);
     }
 }
