@@ -5,55 +5,93 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
- * Turns the readings of one broker's counters into the usual rates of its partitions. A period between two readings counts
- * only if the broker's total is close to its median. So a burst or a pause in under half of the periods has no effect.
+ * Turns readings of the brokers' counters into the usual rates of the partitions. A burst or a pause in under half of the
+ * periods between the readings has no effect.
  *
- * <p>The totals are judged, and not the single partitions: of many small partitions, each is idle in most periods.
+ * <p>A period's <em>pace</em> is the typical broker's traffic in it, as a multiple of that broker's median. A period with
+ * an unusual pace is left out for all brokers, so a producer that stumbles changes no broker's share. One broker leaves
+ * out a further period only if its own traffic strays from the pace.
+ *
+ * <p>The brokers' totals are judged, and not the single partitions: of many small partitions, each is idle in most periods.
  */
 final class SteadyRates {
-    private static final double RATIO_TO_MEDIAN_MAX = 1.5;
+    private static final double USUAL_RATIO_MAX = 1.5;
 
-    private final List<Period> periods = new ArrayList<>();
-    private Map<TopicPartition, Long> counters;
-    private long readAtMs;
+    private final Map<Integer, Reading> latest = new HashMap<>();
+    private final Map<Integer, List<Period>> periods = new TreeMap<>();
+
+    private record Reading(Map<TopicPartition, Long> counters, long atMs) {}
 
     private record Period(Map<TopicPartition, Long> bytes, long ms, double bytesPerMs) {}
 
-    SteadyRates(Map<TopicPartition, Long> counters, long nowMs) {
-        this.counters = counters;
-        this.readAtMs = nowMs;
+    /** The periods of one broker, and the median of their bytes per millisecond. */
+    private record Series(List<Period> periods, double median) {
+        List<Period> usualAt(double[] paces) {
+            List<Period> usual = IntStream.range(0, paces.length)
+                    .filter(index -> isClose(paces[index], 1)
+                            && isClose(periods.get(index).bytesPerMs(), median * paces[index]))
+                    .mapToObj(periods::get)
+                    .toList();
+            return usual.isEmpty()
+                    ? periods.stream()
+                            .filter(each -> isClose(each.bytesPerMs(), median))
+                            .toList()
+                    : usual;
+        }
     }
 
-    void add(Map<TopicPartition, Long> newCounters, long nowMs) {
+    void add(int brokerId, Map<TopicPartition, Long> counters, long nowMs) {
+        Reading former = latest.put(brokerId, new Reading(counters, nowMs));
+        if (former == null) {
+            return;
+        }
         Map<TopicPartition, Long> bytes = new HashMap<>();
-        newCounters.forEach((name, count) -> {
-            long before = counters.getOrDefault(name, 0L);
+        counters.forEach((name, count) -> {
+            long before = former.counters().getOrDefault(name, 0L);
             if (count != before) {
                 // A counter begins at 0 again when the broker restarts, or the topic is created anew.
                 bytes.put(name, count < before ? count : count - before);
             }
         });
-        long ms = Math.max(1, nowMs - readAtMs);
+        long ms = Math.max(1, nowMs - former.atMs());
         long total = bytes.values().stream().mapToLong(Long::longValue).sum();
-        periods.add(new Period(bytes, ms, (double) total / ms));
-        counters = newCounters;
-        readAtMs = nowMs;
+        periods.computeIfAbsent(brokerId, unused -> new ArrayList<>()).add(new Period(bytes, ms, (double) total / ms));
     }
 
-    /** Needs at least one period. */
+    /** All brokers must have been read equally often. */
     Map<TopicPartition, Long> bytesPerSecond() {
-        double median =
-                periods.stream().mapToDouble(Period::bytesPerMs).sorted().toArray()[(periods.size() - 1) / 2];
-        List<Period> usual = periods.stream()
-                .filter(period -> period.bytesPerMs() <= median * RATIO_TO_MEDIAN_MAX
-                        && period.bytesPerMs() >= median / RATIO_TO_MEDIAN_MAX)
+        List<Series> busy = periods.values().stream()
+                .map(own -> new Series(own, median(own.stream().mapToDouble(Period::bytesPerMs))))
+                .filter(series -> series.median() > 0)
                 .toList();
-        long ms = usual.stream().mapToLong(Period::ms).sum();
+        double[] paces = IntStream.range(
+                        0, busy.isEmpty() ? 0 : busy.getFirst().periods().size())
+                .mapToDouble(index -> median(busy.stream()
+                        .mapToDouble(series -> series.periods().get(index).bytesPerMs() / series.median())))
+                .toArray();
         Map<TopicPartition, Long> rates = new HashMap<>();
-        usual.forEach(period -> period.bytes().forEach((name, bytes) -> rates.merge(name, bytes, Long::sum)));
-        rates.replaceAll((name, bytes) -> Math.round(1000.0 * bytes / ms));
+        for (Series series : busy) {
+            List<Period> usual = series.usualAt(paces);
+            long ms = usual.stream().mapToLong(Period::ms).sum();
+            Map<TopicPartition, Long> sums = new HashMap<>();
+            usual.forEach(period -> period.bytes().forEach((name, bytes) -> sums.merge(name, bytes, Long::sum)));
+            sums.forEach((name, bytes) -> rates.merge(name, Math.round(1000.0 * bytes / ms), Long::sum));
+        }
         return rates;
+    }
+
+    /** Of two middle values, the lower one. */
+    private static double median(DoubleStream values) {
+        double[] sorted = values.sorted().toArray();
+        return sorted[(sorted.length - 1) / 2];
+    }
+
+    private static boolean isClose(double value, double usual) {
+        return value <= usual * USUAL_RATIO_MAX && value >= usual / USUAL_RATIO_MAX;
     }
 }

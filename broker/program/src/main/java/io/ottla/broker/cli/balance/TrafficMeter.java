@@ -9,13 +9,11 @@ import io.ottla.controller.balance.TrafficLevels;
 import io.ottla.storage.TopicPartition;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Measures the partitions' traffic once, by reading the brokers' counters at intervals. Tells the user the outcome. */
@@ -26,7 +24,7 @@ final class TrafficMeter {
     private final ClusterAdmin cluster;
     private final ClientClock clock;
     private final Consumer<String> out;
-    private final Map<Integer, SteadyRates> brokers = new TreeMap<>();
+    private final SteadyRates steadyRates = new SteadyRates();
     /** The partitions that the brokers store, and that the metadata does not list for this user. */
     private final Set<TopicPartition> hidden = new HashSet<>();
 
@@ -59,7 +57,7 @@ final class TrafficMeter {
             if (load.isEmpty()) {
                 silent.add(id);
             } else {
-                brokers.put(id, new SteadyRates(load.get().bytes(), clock.steadyMs()));
+                steadyRates.add(id, load.get().bytes(), clock.steadyMs());
                 hidden.addAll(load.get().bytes().keySet());
             }
         }
@@ -72,24 +70,19 @@ final class TrafficMeter {
         long startMs = clock.steadyMs();
         for (int period = 1; period <= PERIODS; period++) {
             clock.sleep(startMs + measureMs * period / PERIODS - clock.steadyMs());
-            for (var broker : brokers.entrySet()) {
-                LeaderLoad load = cluster.disks(broker.getKey())
+            for (int id : cluster.running().keySet()) {
+                LeaderLoad load = cluster.disks(id)
                         .load()
-                        .orElseThrow(() -> new IOException("broker " + broker.getKey() + " has stopped reporting it"));
-                broker.getValue().add(load.bytes(), clock.steadyMs());
+                        .orElseThrow(() -> new IOException("broker " + id + " has stopped reporting it"));
+                steadyRates.add(id, load.bytes(), clock.steadyMs());
             }
-            if (period == 1 && TrafficLevels.of(sum(rates()), now.layout()).isQuiet()) {
+            if (period == 1
+                    && TrafficLevels.of(sum(steadyRates.bytesPerSecond()), now.layout())
+                            .isQuiet()) {
                 break;
             }
         }
-        return rates();
-    }
-
-    private Map<TopicPartition, Long> rates() {
-        Map<TopicPartition, Long> rates = new HashMap<>();
-        brokers.values()
-                .forEach(broker -> broker.bytesPerSecond().forEach((name, rate) -> rates.merge(name, rate, Long::sum)));
-        return rates;
+        return steadyRates.bytesPerSecond();
     }
 
     private static long sum(Map<TopicPartition, Long> rates) {

@@ -103,6 +103,14 @@ class MeasuredTrafficTest implements BrokerCalls, ClientClock {
         assertThat(plan.moves()).isEmpty();
     }
 
+    /** Three periods have about 1.5 times the usual traffic: broker 3 a little less, and the other brokers a little more. */
+    @Test
+    void aProducerOfUnevenSpeedChangesNoBrokersShare() throws Exception {
+        bytes = (partition, second) -> second < 14 ? 100 * KB : partition % 3 == 2 ? 149 * KB : 151 * KB;
+
+        assertThat(show().before().layout().bytesPerSecondByLeader().values()).containsOnly(400L * KB);
+    }
+
     @Test
     void partitionsThatTakeTurnsCountInFull() throws Exception {
         bytes = (partition, second) -> second / 2 % 4 == partition / 3 ? 400 * KB : 0;
