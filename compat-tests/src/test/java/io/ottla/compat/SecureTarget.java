@@ -81,13 +81,19 @@ public final class SecureTarget implements AutoCloseable {
 
     /** Starts a broker in a temporary folder, which stays if a test fails. */
     public static SecureTarget start(TargetKind kind) {
+        return start(kind, Map.of());
+    }
+
+    /** @param more further settings of the broker */
+    public static SecureTarget start(TargetKind kind, Map<String, String> more) {
         try {
             Path folder = TestFolders.forFixture("ottla-secure");
             Path certificates = makeCertificates(folder.resolve("certificates"));
             List<Integer> free = FreePorts.pick(3);
             Map<String, Integer> ports = Map.of("TLS", free.get(0), "MUTUAL", free.get(1), LOGIN, free.get(2));
             SignedToken token = SignedToken.make(folder, USER);
-            TargetSettings settings = withLogins(TargetSettings.in(folder).withQuickGroups(), token);
+            TargetSettings settings =
+                    withLogins(TargetSettings.in(folder).withQuickGroups().with(more), token);
             Target target = kind.create(withListeners(kind, settings, ports, certificates));
             SecureTarget secure = new SecureTarget(target, ports, certificates, token);
             try {
@@ -192,6 +198,11 @@ public final class SecureTarget implements AutoCloseable {
 
     public String bootstrap(Access access) {
         return target.settings().host() + ":" + ports.get(access.listener);
+    }
+
+    /** A valid token of {@link #USER}. */
+    public String token() {
+        return token.text();
     }
 
     /** The certificate of the authority, as PEM. */
