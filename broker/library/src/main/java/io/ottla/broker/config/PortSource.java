@@ -60,7 +60,7 @@ enum PortSource {
      */
     Listener strictest(List<Listener> among, String betweenBrokers, Map<String, String> given) {
         Comparator<Listener> order = Comparator.comparing((Listener listener) -> !needsOnlyPassword(listener, given))
-                .thenComparing(listener -> STRICTEST_FIRST.indexOf(listener.securityProtocol()))
+                .thenComparingInt(listener -> STRICTEST_FIRST.indexOf(listener.securityProtocol()))
                 .thenComparing(listener -> listener.name().equals(betweenBrokers));
         List<Listener> withUsers = among.stream()
                 .filter(listener -> listener.securityProtocol().authenticated() || needsCertificate(listener, given))

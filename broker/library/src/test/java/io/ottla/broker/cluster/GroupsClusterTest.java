@@ -23,6 +23,7 @@ import io.ottla.wire.message.SaslAuthenticateResponse;
 import io.ottla.wire.message.SaslHandshakeRequest;
 import io.ottla.wire.message.SaslHandshakeResponse;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -68,7 +69,8 @@ class GroupsClusterTest {
         ClusterNode leader = cluster.waitForLeader();
         ClusterNode other = cluster.nodes.get(leader.id % cluster.nodes.size());
         follower = new InetSocketAddress(
-                "127.0.0.1", other.running().endpoints().getFirst().port());
+                InetAddress.getLoopbackAddress(),
+                other.running().endpoints().getFirst().port());
         try (BrokerConnection admin = connect("root", "admins")) {
             List<Acl> acls = List.of(mayCreate("Group:payments", Acl.ALLOW), mayCreate("Group:interns", Acl.DENY));
             assertThat(Acls.create(admin, acls)).allMatch(Reply::isOk);
