@@ -92,6 +92,7 @@
     <logback.version>1.6.10</logback.version>
     <lz4.version>1.17.1</lz4.version>
     <netty.version>4.2.22.Final</netty.version>
+    <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -238,6 +239,17 @@
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-javalite</artifactId>
         <version>${protobuf.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>oauth2-oidc-sdk</artifactId>
+        <version>${oauth2-oidc-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.github.stephenc.jcip</groupId>
+            <artifactId>jcip-annotations</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>

@@ -22,6 +22,7 @@ updates:
           - com.google.api.grpc:*
           - com.google.protobuf:*
           - com.networknt:*
+          - com.nimbusds:*
           - info.picocli:*
           - io.netty:*
           - io.prometheus:*

@@ -27,6 +27,12 @@
       <artifactId>ottla-broker-admin</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- Only for single sign-on. -->
+    <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>oauth2-oidc-sdk</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-broker-network</artifactId>

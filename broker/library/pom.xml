@@ -86,6 +86,11 @@
       <artifactId>protobuf-javalite</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>oauth2-oidc-sdk</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- A Kerberos server for tests. -->
     <dependency>
       <groupId>org.apache.kerby</groupId>

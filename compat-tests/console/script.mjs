@@ -89,6 +89,17 @@ await check('a page whose login is refused asks for the password only once', asy
   strictEqual((await open(401)).timers.length, 0)
 })
 
+await check('the form offers only the logins that the console takes', async () => {
+  const form = async ways => {
+    const { run } = await open(401, async () => new Response('{}', { status: 401, headers: { 'X-Ottla-Logins': ways } }))
+    await until('the form', () => run('hasEnded'))
+    return run('main.text')
+  }
+  match(await form('sso, password, token'), /single sign-on Name +Password/)
+  match(await form('token'), /needs a token with each request/)
+  doesNotMatch(await form('certificate'), /Password|single sign-on/)
+})
+
 await check('only a failure of the network is blamed on the broker', async () => {
   const said = async fetch => {
     const page = await open(200, fetch)

@@ -126,6 +126,7 @@ class ArrowsTest {
         "org.snakeyaml.., io.ottla.broker.provision.format",
         "picocli.., io.ottla.[option|broker.cli]",
         "org.jose4j.., io.ottla.broker.security.oauth",
+        "com.nimbusds.., io.ottla.broker.observe.console.oidc",
         "org.apache.kafka.., io.ottla.plugin.kafka",
         "io.ottla.plugin.kafka.., io.ottla.plugin.kafka"
     })

@@ -1,6 +1,7 @@
 package io.ottla.broker.config;
 
 import io.ottla.broker.observe.console.action.Writes;
+import io.ottla.broker.observe.console.oidc.OidcSettings;
 import io.ottla.broker.security.sasl.SaslSettingsReader;
 import io.ottla.controller.configdef.ConfigValues;
 import java.util.List;
@@ -45,6 +46,11 @@ record IdleKeys(NodeKeys keys, ConfigValues values, ListenerReader listeners) {
         }
         if (!keys.has(OttlaKeys.SCHEMAS_LISTENER)) {
             warn(OttlaKeys.SCHEMAS_LOGINS_LISTENER::equals, OttlaKeys.SCHEMAS_LISTENER + " is not set");
+        }
+        String neededForSignOn =
+                keys.has(OttlaKeys.CONSOLE_LISTENER) ? OidcSettings.CLIENT_ID : OttlaKeys.CONSOLE_LISTENER;
+        if (!keys.has(neededForSignOn)) {
+            warn(key -> key.startsWith(OidcSettings.PREFIX), neededForSignOn + " is not set");
         }
         if (!values.list("process.roles").contains("broker")) {
             warn(

@@ -2,6 +2,7 @@ package io.ottla.broker.config;
 
 import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.observe.console.action.Writes;
+import io.ottla.broker.observe.console.oidc.OidcSettings;
 import io.ottla.broker.observe.web.KnownHosts;
 import io.ottla.broker.security.sasl.SaslSettingsReader;
 import io.ottla.controller.configdef.OttlaConfigKeys;
@@ -97,6 +98,12 @@ final class OttlaKeys {
             CONSOLE_LISTENER,
             SCHEMAS_LISTENER,
             Writes.KEY,
+            OidcSettings.ISSUER,
+            OidcSettings.CLIENT_ID,
+            OidcSettings.CLIENT_SECRET,
+            OidcSettings.SCOPE,
+            OidcSettings.PARAMETERS,
+            OidcSettings.TOKEN,
             KnownHosts.KEY,
             SaslSettingsReader.SCRAM_DISCONNECT,
             SaslSettingsReader.GROUPS_CLAIM,
@@ -230,8 +237,15 @@ final class OttlaKeys {
         if (found.isPresent()) {
             Listener unused = network.consoleSource(given);
             Writes unusedWrites = consoleWrites(given);
+            Optional<OidcSettings> unusedSignOn = consoleSignOn(given, network);
         }
         return found;
+    }
+
+    static Optional<OidcSettings> consoleSignOn(Map<String, String> given, NetworkSettings network) {
+        return given.containsKey(OidcSettings.CLIENT_ID)
+                ? Optional.of(OidcKeys.read(given, network.consoleSource(given)))
+                : Optional.empty();
     }
 
     /** The schema registry's address, if it is set. Refused if the registry can use no listener. */

@@ -1,5 +1,6 @@
 package io.ottla.broker.config;
 
+import io.ottla.broker.observe.console.oidc.OidcSettings;
 import io.ottla.broker.security.oauth.AddressText;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigKey;
@@ -30,6 +31,7 @@ public final class Secrets {
     static boolean has(String key) {
         String general = OttlaKeys.ofSource(key).orElse(ListenerKey.generalOf(key));
         return TierKeys.LOGIN.contains(general)
+                || general.equals(OidcSettings.CLIENT_SECRET)
                 || ConfigDefinitions.broker()
                         .find(general)
                         .filter(ConfigKey::sensitive)
@@ -81,7 +83,11 @@ public final class Secrets {
         Stream<String> ofKafka = ConfigDefinitions.broker().keys().stream()
                 .filter(ConfigKey::sensitive)
                 .map(ConfigKey::name);
-        return Stream.of(ofKafka, TierKeys.LOGIN.stream(), OF_OTHER_STORES.stream())
+        return Stream.of(
+                        ofKafka,
+                        TierKeys.LOGIN.stream(),
+                        Stream.of(OidcSettings.CLIENT_SECRET),
+                        OF_OTHER_STORES.stream())
                 .flatMap(keys -> keys)
                 .filter(key -> dotted.contains(key.replace(TierKeys.STORAGE, "") + "="))
                 .findFirst();

@@ -6,6 +6,7 @@ import io.ottla.broker.coordinator.transaction.TransactionCoordinatorSettings;
 import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.observe.console.action.Writes;
+import io.ottla.broker.observe.console.oidc.OidcSettings;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.broker.transaction.GuardSettings;
 import io.ottla.controller.configdef.BrokerConfigs;
@@ -93,6 +94,11 @@ public record Settings(
     /** The listener whose TLS, logins and rights hold for the schema registry. Called only if that has a listener. */
     public Listener schemasSource() {
         return network.schemasSource(configs.given());
+    }
+
+    /** The console's single sign-on, if it has one. Called only if there is a {@link #consoleListener}. */
+    public Optional<OidcSettings> consoleSignOn() {
+        return OttlaKeys.consoleSignOn(configs.given(), network);
     }
 
     /** The changes that users may make in the console. */

@@ -309,7 +309,7 @@ public final class NodeStart {
                         .orElseThrow()
                         .logins(broker.network())
                         .map(logins -> new ConsoleEndpoint.Logins(
-                                logins, () -> controller.image().security())),
+                                logins, () -> controller.image().security(), settings.consoleSignOn())),
                 new OwnFacts(
                         node.metrics(),
                         broker.findings(),

@@ -93,6 +93,7 @@ final class ResolvedSettings {
                 settings.accountsTraffic(),
                 settings.consoleListener(),
                 settings.consoleWrites(),
+                settings.consoleSignOn(),
                 settings.schemasListener(),
                 settings.compressionCheck(),
                 settings.scrubIntervalMs(),

@@ -5,6 +5,7 @@ import io.ottla.broker.net.http.HttpRefusal;
 import io.ottla.broker.observe.console.request.Body;
 import io.ottla.broker.observe.console.request.Caller;
 import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.observe.console.session.SessionCookie;
 import io.ottla.storage.budget.Sender;
 import java.io.IOException;
 
@@ -19,6 +20,14 @@ final class Browser {
     /** The sender of a request without a login. */
     static Sender address(HttpExchange exchange) {
         return Sender.withoutLogin(exchange.remoteAddress().getAddress().getHostAddress(), "");
+    }
+
+    /** The cookies for the address at which the browser sees the console. */
+    static SessionCookie cookie(HttpExchange exchange) {
+        boolean isSecure = exchange.tlsSession().isPresent() || "https".equals(exchange.header("X-Forwarded-Proto"));
+        return SessionCookie.of(
+                exchange.header("Origin"),
+                new SessionCookie(exchange.localAddress().getPort(), isSecure));
     }
 
     /** Waits for room for the body of a request to the API, and returns it unread. Refuses one that is too large. */

@@ -7,6 +7,8 @@ import io.ottla.broker.net.http.HttpRefusal;
 import io.ottla.broker.net.http.RefusalNotes;
 import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.observe.console.action.Writes;
+import io.ottla.broker.observe.console.oidc.OidcSettings;
+import io.ottla.broker.observe.console.oidc.SingleSignOn;
 import io.ottla.broker.observe.console.request.Body;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Weight;
@@ -63,6 +65,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
             "Referrer-Policy", "no-referrer");
 
     private final HttpPort server;
+    private final KnownHosts hosts;
     private final Guard guard;
     private final LongSupplier clockMs;
     private final Optional<TlsSockets> tls;
@@ -86,8 +89,11 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private record Serving(
             ClusterClient.Home home, OwnFacts own, Writes writes, Optional<Entrance> entrance, Copies copies) {}
 
-    /** @param security returns the cluster's current users */
-    public record Logins(ListenerLogins ofListener, Supplier<SecurityImage> security) {}
+    /**
+     * @param security returns the cluster's current users
+     * @param signOn empty without single sign-on
+     */
+    public record Logins(ListenerLogins ofListener, Supplier<SecurityImage> security, Optional<OidcSettings> signOn) {}
 
     private record Answer(int status, String type, byte[] body) {
         static Answer json(int status, byte[] json) {
@@ -106,6 +112,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
             Optional<TlsSockets> tls,
             boolean hasLogins)
             throws IOException {
+        this.hosts = hosts;
         this.guard = new Guard(hosts);
         this.clockMs = clockMs;
         this.hasLogins = hasLogins;
@@ -185,11 +192,21 @@ public final class ConsoleEndpoint implements AutoCloseable {
                     allowed == Writes.ADMIN ? "passwords, rights, settings and offsets" : "settings and offsets");
         }
         ClusterClient.Home known = new ClusterClient.Home(brokerId, listener, new LongAdder(), tls);
-        Optional<Entrance> entrance = logins.map(taken ->
-                new Entrance(taken.ofListener(), taken.security(), known, this::newApi, server.requestsMax(), clockMs));
+        Optional<Entrance> entrance = logins.map(
+                taken -> new Entrance(taken, signOn(taken), known, this::newApi, server.requestsMax(), clockMs));
         entrance.ifPresent(made -> server.threads().execute(made::keepSweeping));
         serving.finish(new Serving(
                 known, own, allowed, entrance, new Copies(Runtime.getRuntime().maxMemory(), stateBytes)));
+    }
+
+    /** A lambda here would load the classes of single sign-on for each console with logins. */
+    private Optional<SignOnRoutes> signOn(Logins logins) {
+        if (logins.signOn().isEmpty()) {
+            return Optional.empty();
+        }
+        SingleSignOn signOn = new SingleSignOn(logins.signOn().get(), clockMs);
+        server.threads().execute(signOn::tryProvider);
+        return Optional.of(new SignOnRoutes(signOn, hosts, server.requestsMax()));
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -228,6 +245,9 @@ public final class ConsoleEndpoint implements AutoCloseable {
         exchange.setHeader("X-Ottla-Writes", (now == null ? Writes.NONE : now.writes()).value());
         if (now != null && now.own().registry().isPresent()) {
             exchange.setHeader("X-Ottla-Schemas", "true");
+        }
+        if (now != null && now.entrance().isPresent()) {
+            exchange.setHeader("X-Ottla-Logins", now.entrance().get().ways());
         }
         if (answer.status() == Refusal.UNAUTHORIZED && exchange.header(PAGE_HEADER) == null && now != null) {
             now.entrance().ifPresent(entrance -> entrance.askForLogin(exchange));
@@ -282,13 +302,14 @@ public final class ConsoleEndpoint implements AutoCloseable {
             return new Answer(OK, "text/plain", new byte[0]);
         }
         boolean needsLogin = hasLogins && !PageFile.isPublic(path, exchange.header("Accept"));
-        if (needsLogin && path.equals(Entrance.LOGIN) && exchange.method().equals("POST")) {
-            return Answer.json(OK, entrance().logIn(exchange));
-        }
-        if (needsLogin && path.equals(Entrance.LOGOUT)) {
-            return Answer.json(OK, entrance().logOut(exchange));
+        Optional<byte[]> ofEntrance = needsLogin ? logInOrOut(exchange, path) : Optional.empty();
+        if (ofEntrance.isPresent()) {
+            return Answer.json(OK, ofEntrance.get());
         }
         turn.belongTo(needsLogin ? chargedUser(exchange) : Browser.address(exchange));
+        if (needsLogin) {
+            entrance().awaitToken(exchange);
+        }
         if (LiveAnswers.isLive(exchange)) {
             turn.take();
             return Answer.json(OK, LiveAnswers.first(exchange, () -> api(exchange)));
@@ -303,6 +324,20 @@ public final class ConsoleEndpoint implements AutoCloseable {
         // A file costs so little that it needs no turn. So the form loads during a flood of wrong passwords.
         PageFile file = PageFile.read(exchange.method(), path);
         return new Answer(OK, file.type(), file.content());
+    }
+
+    /** Returns empty for all other requests. */
+    private Optional<byte[]> logInOrOut(HttpExchange exchange, String path) throws Refusal, IOException {
+        if (!exchange.method().equals("POST") && !path.equals(Entrance.LOGOUT)) {
+            return Optional.empty();
+        }
+        return switch (path) {
+            case Entrance.LOGIN -> Optional.of(entrance().logIn(exchange));
+            case Entrance.LOGOUT -> Optional.of(entrance().logOut(exchange));
+            case SignOnRoutes.BEGIN -> Optional.of(entrance().beginSignOn(exchange));
+            case SignOnRoutes.FINISH -> Optional.of(entrance().finishSignOn(exchange));
+            default -> Optional.empty();
+        };
     }
 
     /** Finds the user, and lets the port count the connection as this user's. Behind a proxy, all have one address. */

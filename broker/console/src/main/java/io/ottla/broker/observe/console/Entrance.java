@@ -3,9 +3,11 @@ package io.ottla.broker.observe.console;
 import io.ottla.broker.net.http.HttpExchange;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.net.share.Claim;
+import io.ottla.broker.observe.console.oidc.OidcSettings;
 import io.ottla.broker.observe.console.request.Fields;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.session.SessionCookie;
+import io.ottla.broker.observe.console.session.SessionLogin;
 import io.ottla.broker.observe.console.session.Sessions;
 import io.ottla.broker.observe.console.session.Sessions.Session;
 import io.ottla.broker.observe.console.share.Shares;
@@ -15,18 +17,18 @@ import io.ottla.broker.observe.web.secure.Users;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.peer.client.Visitor;
-import io.ottla.controller.image.SecurityImage;
 import io.ottla.storage.budget.Sender;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /**
  * Finds the user of a request to a console with logins: by the cookie of a session, or else by its password, token
@@ -56,6 +58,8 @@ final class Entrance {
     private static final String PLACEHOLDER = basic("logged-out", "logged-out");
 
     private final ListenerLogins logins;
+    private final Optional<SignOnRoutes> signOn;
+    private final String ways;
     private final Users<Api> users;
     private final Sessions sessions;
 
@@ -91,16 +95,18 @@ final class Entrance {
      * @param requestsMax the port's limit
      */
     Entrance(
-            ListenerLogins logins,
-            Supplier<SecurityImage> security,
+            ConsoleEndpoint.Logins taken,
+            Optional<SignOnRoutes> signOn,
             ClusterClient.Home home,
             Function<ClusterClient.Home, Api> apis,
             int requestsMax,
             LongSupplier clockMs) {
         this.strangers = new Shares(requestsMax / 4, requestsMax / 16, "places for logins");
-        this.logins = logins;
+        this.logins = taken.ofListener();
+        this.signOn = signOn;
+        this.ways = String.join(", ", listWays());
         this.users = new Users<>(logins, new UserApis(home, apis), clockMs, USERS_MAX);
-        this.sessions = new Sessions(security, clockMs);
+        this.sessions = new Sessions(taken.security(), clockMs);
     }
 
     private static String basic(String name, String password) {
@@ -117,10 +123,20 @@ final class Entrance {
         if (users.visitorIfKnown(proof).isEmpty()) {
             checkStranger(exchange, proof, () -> users.find(proof, exchange.remoteAddress()));
         }
-        Principal user = users.visitorIfKnown(proof)
-                .orElseThrow(() -> Refusal.unavailable("the console has just forgotten this login: try again"))
-                .principal();
+        Principal user = knownUser(proof).principal();
         return user.equals(Principal.ANONYMOUS) ? Browser.address(exchange) : Sender.ofUser(user.toString());
+    }
+
+    private Visitor knownUser(Proof proof) throws Refusal {
+        return users.visitorIfKnown(proof)
+                .orElseThrow(() -> Refusal.unavailable("the console has just forgotten this login: try again"));
+    }
+
+    /** Waits for the renewal of a session's expired token. Called before a request takes a turn, which others need. */
+    void awaitToken(HttpExchange exchange) throws Refusal {
+        if (signOn.isPresent()) {
+            Proof unused = proofOf(exchange, sessionsOf(exchange).stream().findFirst());
+        }
     }
 
     /** Checks the proof again if that is due. */
@@ -139,11 +155,31 @@ final class Entrance {
 
     /** The session comes first, since a proxy may send a login of its own by HTTP Basic. */
     private Proof proofOf(HttpExchange exchange, Optional<Session> session) throws Refusal {
-        Optional<Proof> shown =
-                logins.takesCertificates() || hasBasic(exchange) ? logins.proofOf(exchange) : Optional.empty();
-        return session.flatMap(open -> Proof.inHeader(open.authorization()))
-                .or(() -> shown)
-                .orElseThrow(() -> new Refusal(Refusal.UNAUTHORIZED, "log in with " + logins.wanted()));
+        if (session.isPresent()) {
+            return session.get().login().proof();
+        }
+        Optional<Proof> shown = showsLogin(exchange) ? logins.proofOf(exchange) : Optional.empty();
+        return shown.orElseThrow(() -> new Refusal(Refusal.UNAUTHORIZED, "log in with " + logins.wanted()));
+    }
+
+    /** The ways to log in, which tell the page what its form offers. For example, {@code sso, password, token}. */
+    String ways() {
+        return ways;
+    }
+
+    private List<String> listWays() {
+        List<String> all = new ArrayList<>();
+        signOn.ifPresent(unused -> all.add("sso"));
+        if (logins.takesPasswords()) {
+            all.add("password");
+        }
+        if (logins.takesTokens()) {
+            all.add("token");
+        }
+        if (logins.takesCertificates()) {
+            all.add("certificate");
+        }
+        return all;
     }
 
     /** Adds the challenge to a response with status 401. */
@@ -181,27 +217,66 @@ final class Entrance {
             // The broker would check another name than the session has.
             throw Refusal.wrongLogin();
         }
-        Session session = sessions.prepare(name, basic(name, form.text("password")));
-        Proof proof = Proof.inHeader(session.authorization()).orElseThrow(Refusal::wrongLogin);
+        Proof proof = Proof.inHeader(basic(name, form.text("password"))).orElseThrow(Refusal::wrongLogin);
+        Session session = sessions.prepare(name, new SessionLogin.Password(proof));
         checkStranger(exchange, proof, () -> users.logIn(proof, exchange.remoteAddress()));
-        sessionsOf(exchange).forEach(sessions::end);
-        sessions.begin(session);
-        exchange.setHeader("Set-Cookie", cookieFor(exchange).with(session.token()));
-        return new JsonObject().put("user", name).toBytes();
+        return begin(exchange, session);
     }
 
-    /** A POST ends the browser's session, or accepts the placeholder. The answer tells if the browser still has a login. */
+    byte[] beginSignOn(HttpExchange exchange) throws Refusal {
+        return signOn().begin(exchange);
+    }
+
+    /** Begins a session for the callback of the OpenID provider, if the listener accepts the provider's token. */
+    byte[] finishSignOn(HttpExchange exchange) throws Refusal, IOException {
+        InetSocketAddress from = exchange.remoteAddress();
+        SessionLogin login =
+                new SessionLogin.SignedOn(signOn().finish(exchange, (before, next) -> keepApi(before, next, from)));
+        Proof proof = login.proof();
+        checkStranger(exchange, proof, () -> users.logIn(proof, from));
+        return begin(exchange, sessions.prepare(knownUser(proof).name(), login));
+    }
+
+    /** Lets a renewed token take the place of the old token, so that the user's pages keep their rates. */
+    private void keepApi(String tokenBefore, String token, InetSocketAddress from) {
+        try {
+            Api unused = users.renew(new Proof.Token(tokenBefore), new Proof.Token(token), from);
+        } catch (IOException | Users.TooManyUsersException refused) {
+            // The session's next request checks the token again, and gets the refusal.
+        }
+    }
+
+    private SignOnRoutes signOn() throws Refusal {
+        return signOn.orElseThrow(
+                () -> Refusal.notFound("this console has no single sign-on: set " + OidcSettings.CLIENT_ID));
+    }
+
+    private byte[] begin(HttpExchange exchange, Session session) throws Refusal {
+        sessionsOf(exchange).forEach(sessions::end);
+        sessions.begin(session);
+        exchange.setHeader("Set-Cookie", Browser.cookie(exchange).with(session.token()));
+        return new JsonObject().put("user", session.user()).toBytes();
+    }
+
+    /**
+     * A POST ends the browser's session, or accepts the placeholder. The answer tells if the browser still has a login,
+     * and where the user logs out at the OpenID provider.
+     */
     byte[] logOut(HttpExchange exchange) throws Refusal {
+        JsonObject answer = new JsonObject();
         if (exchange.method().equals("POST")) {
             List<Session> open = sessionsOf(exchange);
             if (open.isEmpty() && !PLACEHOLDER.equals(exchange.header("Authorization"))) {
                 throw new Refusal(Refusal.UNAUTHORIZED, "there is no session to end");
             }
             open.forEach(sessions::end);
-            exchange.setHeader("Set-Cookie", cookieFor(exchange).removal());
+            exchange.setHeader("Set-Cookie", Browser.cookie(exchange).removal());
+            if (!open.isEmpty() && open.getFirst().login() instanceof SessionLogin.SignedOn login) {
+                signOn().logoutPage(exchange, login.grant())
+                        .ifPresent(page -> answer.put("providerPage", page.toString()));
+            }
         }
-        return new JsonObject()
-                .put("loggedOut", sessionsOf(exchange).isEmpty() && !hasBasic(exchange))
+        return answer.put("loggedOut", sessionsOf(exchange).isEmpty() && !showsLogin(exchange))
                 .toBytes();
     }
 
@@ -224,15 +299,9 @@ final class Entrance {
                 .toList();
     }
 
-    private static boolean hasBasic(HttpExchange exchange) {
+    /** True if the request itself may name a user, by a header or by a certificate. */
+    private boolean showsLogin(HttpExchange exchange) {
         String authorization = exchange.header("Authorization");
-        return authorization != null && !authorization.equals(PLACEHOLDER);
-    }
-
-    private static SessionCookie cookieFor(HttpExchange exchange) {
-        boolean isSecure = exchange.tlsSession().isPresent() || "https".equals(exchange.header("X-Forwarded-Proto"));
-        return SessionCookie.of(
-                exchange.header("Origin"),
-                new SessionCookie(exchange.localAddress().getPort(), isSecure));
+        return logins.takesCertificates() || (authorization != null && !authorization.equals(PLACEHOLDER));
     }
 }

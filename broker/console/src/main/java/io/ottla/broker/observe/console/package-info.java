@@ -3,7 +3,7 @@
  *
  * <pre>
  *  browsers ──► ConsoleEndpoint ──► Guard     refuses unknown host names, and pages of other sites
- *                    │        └─────► Entrance  finds the user by a session or HTTP Basic, if clients need a login
+ *                    │        └─────► Entrance  finds the user by a session, password, token or certificate
  *                    │
  *                   Api           one for each user; one for all without logins
  *                    │

@@ -128,5 +128,6 @@ document.addEventListener('visibilitychange', () => document.hidden ? pause() : 
 addEventListener('click', event => event.target.id === 'skip' && focusOn(main, event))
 addEventListener('keydown', event => event.key === '/' && !event.target.closest('input, textarea, select') &&
   focusOn(main.querySelector('input[type=search]'), event))
-if (new URL(document.baseURI).username === '') go()
+if (isCallback()) finishSignOn()
+else if (new URL(document.baseURI).username === '') go()
 else logInBy(new URL(document.baseURI))

@@ -14,6 +14,9 @@ const canChange = () => writes === 'all' || writes === 'admin'
 /** True if the broker has a schema registry. Each answer for a page tells this, too. */
 let hasSchemas = false
 
+/** The ways to log in: password, sso, token and certificate. Each answer of a console with logins tells them. */
+let logins = ['password']
+
 /** Marks a failure of the network. Any other failure is the page's own. */
 const overNetwork = promise => promise.catch(cause => { throw Object.assign(new Error(cause.message, { cause }), { isSilence: true }) })
 
@@ -46,6 +49,7 @@ async function request (path, options = {}) {
     writes = answer.headers.get('X-Ottla-Writes')
     hasSchemas = answer.headers.get('X-Ottla-Schemas') === 'true'
   }
+  logins = answer.headers?.get('X-Ottla-Logins')?.split(', ') ?? logins
   if (answer.status === 401) askForLogin()
   if (!answer.ok) throw await failure(answer)
   return answer

@@ -25,5 +25,6 @@ function showHeader () {
   document.getElementById('subjects').hidden = !hasSchemas
   document.getElementById('access').hidden = !mayOnCluster('DESCRIBE') && !mayOnCluster('DESCRIBE_CONFIGS')
   document.getElementById('locked').hidden = canChange() || !mayOnCluster('ALTER_CONFIGS')
-  patch(document.getElementById('user'), me.user === null ? [] : [h('bdi', { title: 'You are logged in as this user' }, nameOf(me.user)), button('Log out', logOut)])
+  patch(document.getElementById('user'), me.user === null ? [] : [h('bdi', { title: 'You are logged in as this user' }, nameOf(me.user)),
+    ...hasSessions() ? [button('Log out', logOut)] : []])
 }

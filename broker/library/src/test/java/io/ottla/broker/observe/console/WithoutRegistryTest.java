@@ -42,7 +42,7 @@ class WithoutRegistryTest {
     }
 
     @Test
-    void noClassForSchemasIsLoaded(@TempDir Path folder) throws Exception {
+    void noClassForSchemasOrSingleSignOnIsLoaded(@TempDir Path folder) throws Exception {
         Process visit = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
@@ -62,6 +62,7 @@ class WithoutRegistryTest {
         }
 
         assertThat(Files.readAllLines(folder.resolve("classes")))
+                .noneMatch(line -> line.matches(".*] (com[.]nimbusds|\\S*[.]console[.]oidc)[.].*"))
                 .filteredOn(line -> line.matches(".*] io[.]ottla[.]((broker[.])?schemas[.]|\\S*[.]MessagePage ).*"))
                 .singleElement()
                 .asString()

@@ -42,7 +42,7 @@ public final class TimeLimit implements AutoCloseable {
     }
 
     /** Reads the body, but stops soon after {@code bytesMax} bytes. The caller refuses a longer body. */
-    byte[] read(InputStream body, int bytesMax) throws IOException {
+    public byte[] read(InputStream body, int bytesMax) throws IOException {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         byte[] part = new byte[PART_BYTES];
         int count = body.read(part);

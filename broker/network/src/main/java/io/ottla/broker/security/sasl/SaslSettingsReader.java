@@ -237,7 +237,7 @@ public final class SaslSettingsReader {
     }
 
     /** The TLS for an address of the issuer of tokens. As in Kafka, it comes from the options of the login module. */
-    IssuerTls issuerTls(URI address) {
+    public IssuerTls issuerTls(URI address) {
         MechanismModules modules = modules(SaslMechanism.OAUTHBEARER);
         Map<String, String> options = new LinkedHashMap<>(modules.joined().options());
         options.keySet().removeIf(option -> !option.startsWith("ssl."));

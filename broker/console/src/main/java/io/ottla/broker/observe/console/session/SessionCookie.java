@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
  */
 public record SessionCookie(int port, boolean isSecure) {
     private static final String PREFIX = "ottla-session-";
+    private static final String SIGN_ON_PREFIX = "ottla-sign-on-";
     private static final Pattern ORIGIN = Pattern.compile("http(s)?://.*?(?::(\\d{1,5}))?");
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
@@ -41,17 +42,35 @@ public record SessionCookie(int port, boolean isSecure) {
 
     /** Returns the tokens in the headers {@code Cookie}. Some may belong to other consoles on the same host. */
     public static List<String> tokensIn(List<String> headers) {
+        return valuesIn(headers, PREFIX);
+    }
+
+    /** Like {@link #tokensIn}, for the cookies of {@link #ofSignOn}. */
+    public static List<String> signOnKeysIn(List<String> headers) {
+        return valuesIn(headers, SIGN_ON_PREFIX);
+    }
+
+    private static List<String> valuesIn(List<String> headers, String prefix) {
         return headers.stream()
                 .flatMap(header -> Arrays.stream(header.split(";", -1)))
                 .map(String::strip)
-                .filter(cookie -> cookie.startsWith(PREFIX))
+                .filter(cookie -> cookie.startsWith(prefix))
                 .map(cookie -> cookie.substring(cookie.indexOf('=') + 1))
                 .toList();
     }
 
     /** The value of {@code Set-Cookie} that gives a browser this token until the browser is closed. */
     public String with(String token) {
-        return PREFIX + port + "=" + token + "; HttpOnly; SameSite=Strict" + (isSecure ? "; Secure" : "");
+        return header(PREFIX, token);
+    }
+
+    /** The value of {@code Set-Cookie} that binds a single sign-on to the browser, until its session begins. */
+    public String ofSignOn(String browserKey, long lifeMs) {
+        return header(SIGN_ON_PREFIX, browserKey) + "; Max-Age=" + lifeMs / 1000;
+    }
+
+    private String header(String prefix, String value) {
+        return prefix + port + "=" + value + "; HttpOnly; SameSite=Strict" + (isSecure ? "; Secure" : "");
     }
 
     /** The value of {@code Set-Cookie} that removes the cookie. */

@@ -16,8 +16,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The open sessions, each with a random token. A session ends by a logout, by idle time, by age, and when its user's
- * SCRAM credentials change. Any thread may use this class.
+ * The open sessions, each with a random token. A session ends by a logout, by idle time, by age, when its user's
+ * SCRAM credentials change, and when the OpenID provider gives it no more tokens. Any thread may use this class.
  */
 public final class Sessions {
     static final long IDLE_MS = 30 * 60_000L;
@@ -36,11 +36,9 @@ public final class Sessions {
     /**
      * A browser's login.
      *
-     * @param authorization the name and password, as in the header of HTTP Basic. The console needs them for each of its
-     *     connections to a broker
      * @param scram the user's stored credentials before the login
      */
-    public record Session(String token, String user, String authorization, List<ScramCredential> scram) {
+    public record Session(String token, String user, SessionLogin login, List<ScramCredential> scram) {
         /** Leaves out the secrets. */
         @Override
         public String toString() {
@@ -57,11 +55,10 @@ public final class Sessions {
     }
 
     /** Makes a session for {@link #begin}. Called before the password is checked, so that no later change is missed. */
-    public Session prepare(String user, String authorization) {
+    public Session prepare(String user, SessionLogin login) {
         byte[] bytes = new byte[TOKEN_BYTES];
         random.nextBytes(bytes);
-        return new Session(
-                Base64.getUrlEncoder().withoutPadding().encodeToString(bytes), user, authorization, scramOf(user));
+        return new Session(Base64.getUrlEncoder().withoutPadding().encodeToString(bytes), user, login, scramOf(user));
     }
 
     /**
@@ -102,7 +99,7 @@ public final class Sessions {
         byToken.remove(session.token());
     }
 
-    /** Forgets the sessions that have ended, with their passwords. */
+    /** Forgets the sessions that have ended, with their passwords and tokens. */
     public void dropEnded() {
         long nowMs = clockMs.getAsLong();
         byToken.values().removeIf(kept -> hasEnded(kept, nowMs));
@@ -116,6 +113,7 @@ public final class Sessions {
     private boolean hasEnded(Kept kept, long nowMs) {
         return Math.abs(nowMs - kept.usedAtMs()) >= IDLE_MS
                 || Math.abs(nowMs - kept.begunAtMs()) >= AGE_MS_MAX
+                || kept.session().login().hasEnded()
                 || !kept.session().scram().equals(scramOf(kept.session().user()));
     }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.session.Sessions.Session;
+import io.ottla.broker.observe.web.secure.Proof;
+import io.ottla.broker.security.jaas.Credentials;
 import io.ottla.controller.image.SecurityImage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,7 +20,8 @@ class SessionsTest {
 
     private String begin(String user) throws Refusal {
         nowMs++;
-        Session session = sessions.prepare(user, "secret");
+        Session session =
+                sessions.prepare(user, new SessionLogin.Password(new Proof.Password(new Credentials(user, "secret"))));
         sessions.begin(session);
         assertThat(session.toString()).doesNotContain("secret", session.token());
         return session.token();
