@@ -33,6 +33,18 @@ class RandomTrafficTest {
             boolean isIdle = !rates.isEmpty() && random.nextDouble() < idleShare;
             rates.put(each.name(), isIdle ? 0 : (long) (MB * Math.pow(10, random.nextDouble(decades))));
         }
+        Layout busy = layout.withTraffic(rates);
+        return random.nextInt(3) == 0 ? withEquallyBusyLeaders(busy) : busy;
+    }
+
+    /** Here, almost any move for the sake of even counts would make some broker the busiest. */
+    private static Layout withEquallyBusyLeaders(Layout layout) {
+        Map<Integer, Long> sums = layout.bytesPerSecondByLeader();
+        Map<TopicPartition, Long> rates = new HashMap<>();
+        for (Layout.Partition each : layout.partitions()) {
+            long sum = Math.max(1, sums.get(each.replicas().getFirst()));
+            rates.put(each.name(), each.bytesPerSecond() * 10 * MB / sum);
+        }
         return layout.withTraffic(rates);
     }
 
