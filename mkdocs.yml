@@ -55,6 +55,7 @@ nav:
   - Run a cluster:
       - Set up a secured cluster: secured-cluster.md
       - Set up and resize: cluster.md
+      - Less traffic between zones: zones.md
       - Everyday tasks: everyday.md
       - Declared topics and users: provisioning.md
       - Backups: backups.md

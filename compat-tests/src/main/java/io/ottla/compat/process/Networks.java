@@ -105,6 +105,26 @@ public final class Networks implements AutoCloseable {
         inside(from, "nft", "add", "rule", "ip", CUT, "out", "oifname", "eth0", "ip", "daddr", PREFIX + to, "drop");
     }
 
+    /** Drops every packet from a node to one port of the others. */
+    public void cutPort(int from, int port) {
+        inside(from, "nft", "add", "table", "ip", CUT);
+        inside(from, "nft", "add", "chain", "ip", CUT, "out", "{ type filter hook output priority 0; }");
+        inside(
+                from,
+                "nft",
+                "add",
+                "rule",
+                "ip",
+                CUT,
+                "out",
+                "oifname",
+                "eth0",
+                "tcp",
+                "dport",
+                Integer.toString(port),
+                "drop");
+    }
+
     /** Drops every packet for one port of a node, also those of the tests. */
     public void block(int id, int port) {
         inside(id, "nft", "add", "table", "ip", CUT);
@@ -112,7 +132,7 @@ public final class Networks implements AutoCloseable {
         inside(id, "nft", "add", "rule", "ip", CUT, "in", "tcp", "dport", Integer.toString(port), "drop");
     }
 
-    /** Undoes {@link #cutOff} and {@link #block} for this node, and each {@link #cut} from this node to another. */
+    /** Undoes {@link #cutOff} and {@link #block} for this node, and each {@link #cut} and {@link #cutPort} from this node to another. */
     public void heal(int id) {
         // Adds the table if it is missing: the deletion of a missing table would fail.
         inside(id, "nft", "add", "table", "ip", CUT);

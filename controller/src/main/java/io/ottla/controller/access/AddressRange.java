@@ -1,6 +1,7 @@
 package io.ottla.controller.access;
 
 import java.math.BigInteger;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
  * @param addressBits 32 for IPv4, and 128 for IPv6
  * @param prefix the bits that all addresses of the range begin with, for example 10 for {@code 10.0.0.0/8}
  */
-record AddressRange(int addressBits, int prefixLength, BigInteger prefix) {
+public record AddressRange(int addressBits, int prefixLength, BigInteger prefix) {
     static final int IPV4_BITS = 32;
     static final int IPV6_BITS = 128;
 
@@ -37,7 +38,7 @@ record AddressRange(int addressBits, int prefixLength, BigInteger prefix) {
     private static final Pattern IPV4_IN_IPV6 = Pattern.compile("(?=.{7,15}$)(\\d+\\.){3}\\d+");
 
     /** Returns empty unless the text is a valid range. Bits after the prefix are ignored: 10.1.2.3/8 is 10.0.0.0/8. */
-    static Optional<AddressRange> parse(String text) {
+    public static Optional<AddressRange> parse(String text) {
         int slash = text.indexOf('/');
         if (slash < 0) {
             return Optional.empty();
@@ -58,13 +59,20 @@ record AddressRange(int addressBits, int prefixLength, BigInteger prefix) {
                 : Optional.empty();
     }
 
+    /** Returns the range that has only this address. */
+    public static AddressRange of(InetAddress address) {
+        byte[] bytes = address.getAddress();
+        int bits = bytes.length * Byte.SIZE;
+        return new AddressRange(bits, bits, new BigInteger(1, bytes));
+    }
+
     /** Returns the range of all addresses of IPv4 or IPv6. */
     static AddressRange all(int addressBits) {
         return new AddressRange(addressBits, 0, BigInteger.ZERO);
     }
 
     /** Returns the range with a shorter prefix that contains this range. */
-    AddressRange widenedTo(int length) {
+    public AddressRange widenedTo(int length) {
         return new AddressRange(addressBits, length, prefix.shiftRight(prefixLength - length));
     }
 

@@ -47,7 +47,8 @@ public final class ConfigDescriptions {
     private ConfigDescription ofBroker(String name, String value, boolean ofThis) {
         Optional<ConfigKey> key = brokerKey(name);
         // "ottla users" reads this key, to tell if a removed user's connections end.
-        boolean sensitive = sensitive(key) && !name.endsWith(OttlaConfigKeys.SCRAM_DISCONNECT);
+        boolean sensitive =
+                sensitive(key) && !name.endsWith(OttlaConfigKeys.SCRAM_DISCONNECT) && !name.equals(RackRanges.KEY);
         List<ConfigDescription.Synonym> synonyms = broker.synonyms(name, sensitive).stream()
                 .filter(synonym -> ofThis || synonym.source() == ConfigSource.DYNAMIC_DEFAULT_BROKER)
                 .map(synonym -> new ConfigDescription.Synonym(

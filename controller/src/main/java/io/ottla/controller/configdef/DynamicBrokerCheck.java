@@ -37,9 +37,9 @@ public final class DynamicBrokerCheck {
     /** Matches login settings, such as {@code sasl.jaas.config} and {@code listener.name.inside.sasl.jaas.config}. */
     private static final Pattern LOGIN_KEY = Pattern.compile("(listener\\.name\\.[^.]+\\.([^.]+\\.)?)?sasl\\..*");
 
-    /** Matches Ottla's own settings, which only a start reads. The others are left by the commands for balancing and mirrors. */
-    private static final Pattern OWN_SETTING =
-            Pattern.compile("ottla\\.((?!balance\\.|mirror\\.[^.]+\\.(topics|groups|acls|throttle|cluster\\.id)$).+"
+    /** Matches Ottla's own settings, which only a start reads. The others are the racks of clients, and what the commands for balancing and mirrors leave. */
+    private static final Pattern OWN_SETTING = Pattern.compile(
+            "ottla\\.((?!client\\.rack\\.ranges$|balance\\.|mirror\\.[^.]+\\.(topics|groups|acls|throttle|cluster\\.id)$).+"
                     + "|balance\\.bytes\\.per\\.second)");
 
     private DynamicBrokerCheck() {}
@@ -61,6 +61,7 @@ public final class DynamicBrokerCheck {
                 "These security configs can be dynamically updated only per-listener using the listener prefix");
         after.forEach((name, value) ->
                 dynamicKey(BrokerSynonyms.withoutListener(name)).ifPresent(key -> parse(key, value)));
+        checkRackRanges(after.get(RackRanges.KEY));
         refuseRepeatedEntries(after, ofThis ? current.dynamicOfThis() : current.dynamicOfAll());
         if (!ofThis) {
             refuse(
@@ -170,6 +171,9 @@ public final class DynamicBrokerCheck {
         Optional<ConfigKey> key = dynamicKey(BrokerSynonyms.withoutListener(name));
         try {
             key.ifPresent(known -> checkValue(known, value));
+            if (name.equals(RackRanges.KEY)) {
+                checkRackRanges(value);
+            }
             return true;
         } catch (InvalidConfigException e) {
             return false;
@@ -216,6 +220,20 @@ public final class DynamicBrokerCheck {
         key.parse(value);
         if (key.name().equals(AddressLimits.KEY) && AddressLimits.parse(value).isEmpty()) {
             throw InvalidConfigException.of(key.name(), value, "Expected " + AddressLimits.ALLOWED);
+        }
+    }
+
+    /** @param value null if the key is not set */
+    private static void checkRackRanges(String value) {
+        try {
+            if (value != null) {
+                RackRanges unused = RackRanges.parse(value);
+            }
+        } catch (IllegalArgumentException wrong) {
+            throw new InvalidConfigException(
+                    ErrorCode.INVALID_REQUEST,
+                    "Invalid value for " + RackRanges.KEY + ": " + wrong.getMessage() + ". Expected "
+                            + RackRanges.ALLOWED);
         }
     }
 

@@ -84,7 +84,7 @@ final class ControllerActivation {
                     committed.applied().offset());
             active.execute(new SkipLostDecisions(), nowMs);
         }
-        active.execute(new RegisterController(registration()), nowMs);
+        active.execute(new RegisterController(registration(machine.image())), nowMs);
         ClusterImage image = machine.image();
         sessions.activate(image, nowMs);
         Optional<FormerLeader.Silence> former = quorum.takeFormerLeader(nowMs);
@@ -118,7 +118,8 @@ final class ControllerActivation {
                         nowMs));
     }
 
-    private ControllerRegistration registration() {
+    /** Keeps the registered rack. The node corrects it if its settings have another. */
+    private ControllerRegistration registration(ClusterImage image) {
         TreePMap<String, ListenerEndpoint> listeners = TreePMap.empty();
         for (ListenerEndpoint listener : settings.listeners()) {
             listeners = listeners.plus(listener.listener(), listener);
@@ -128,6 +129,8 @@ final class ControllerActivation {
                 Ids.random(environment.random()),
                 false,
                 listeners,
-                TreePMap.from(environment.rules().features().supported()));
+                TreePMap.from(environment.rules().features().supported()),
+                Optional.ofNullable(image.nodes().controllers().get(settings.nodeId()))
+                        .flatMap(ControllerRegistration::rack));
     }
 }

@@ -4,6 +4,7 @@ import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.RegisterControllerRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.pcollections.TreePMap;
 
 /**
@@ -13,13 +14,25 @@ import org.pcollections.TreePMap;
  * @param zkMigrationReady kept from old logs, without a meaning today
  * @param listeners the listeners, by name
  * @param features the range of supported levels by feature name
+ * @param rack the rack of a dedicated controller. A node that is also a broker has its rack in the broker's registration
  */
 public record ControllerRegistration(
         int id,
         Uuid incarnationId,
         boolean zkMigrationReady,
         TreePMap<String, ListenerEndpoint> listeners,
-        TreePMap<String, FeatureRange> features) {
+        TreePMap<String, FeatureRange> features,
+        Optional<String> rack) {
+
+    /** A controller without a rack. */
+    public ControllerRegistration(
+            int id,
+            Uuid incarnationId,
+            boolean zkMigrationReady,
+            TreePMap<String, ListenerEndpoint> listeners,
+            TreePMap<String, FeatureRange> features) {
+        this(id, incarnationId, zkMigrationReady, listeners, features, Optional.empty());
+    }
 
     static ControllerRegistration of(RegisterControllerRecord record) {
         TreePMap<String, ListenerEndpoint> listeners = TreePMap.empty();
@@ -35,7 +48,12 @@ public record ControllerRegistration(
                     feature.name(), new FeatureRange(feature.minSupportedVersion(), feature.maxSupportedVersion()));
         }
         return new ControllerRegistration(
-                record.controllerId(), record.incarnationId(), record.zkMigrationReady(), listeners, features);
+                record.controllerId(),
+                record.incarnationId(),
+                record.zkMigrationReady(),
+                listeners,
+                features,
+                ControllerRackField.in(record.unknownTaggedFields()));
     }
 
     public RegisterControllerRecord toRecord() {
@@ -57,6 +75,7 @@ public record ControllerRegistration(
                 .incarnationId(incarnationId)
                 .zkMigrationReady(zkMigrationReady)
                 .endPoints(endpoints)
-                .features(supported);
+                .features(supported)
+                .unknownTaggedFields(ControllerRackField.of(rack));
     }
 }

@@ -5,6 +5,7 @@ import io.ottla.wire.message.ApiVersionsRequest;
 import io.ottla.wire.message.ApiVersionsResponse;
 import io.ottla.wire.message.AssignReplicasToDirsRequest;
 import io.ottla.wire.message.BrokerHeartbeatRequest;
+import io.ottla.wire.message.ControllerRegistrationRequest;
 import io.ottla.wire.message.CreateAclsRequest;
 import io.ottla.wire.message.CreatePartitionsRequest;
 import io.ottla.wire.message.CreateTopicsRequest;
@@ -30,6 +31,7 @@ import io.ottla.wire.message.VoteRequest;
 import io.ottla.wire.message.WriteShareGroupStateRequest;
 import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import io.ottla.wire.record.metadata.PartitionRecord;
+import io.ottla.wire.record.metadata.RegisterControllerRecord;
 import io.ottla.wire.record.share.ShareSnapshotValue;
 import io.ottla.wire.record.share.ShareUpdateValue;
 import java.lang.annotation.ElementType;
@@ -185,6 +187,14 @@ public final class PrivateTags {
     /** Tells how far the logs of a partition's absent replicas may reach. */
     @CarriedBy({AlterPartitionRequest.PartitionData.class, PartitionRecord.class, PartitionChangeRecord.class})
     public static final int ABSENT_LOGS = 15_000;
+
+    /** Names the rack of a controller that is not also a broker. */
+    @CarriedBy({
+        ControllerRegistrationRequest.class,
+        RegisterControllerRecord.class,
+        DescribeQuorumResponse.ReplicaState.class
+    })
+    public static final int CONTROLLER_RACK = 15_000;
 
     /** Names a candidate's voters. */
     @CarriedBy(VoteRequest.class)

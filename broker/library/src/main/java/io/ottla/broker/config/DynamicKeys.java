@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigKey;
+import io.ottla.controller.configdef.RackRanges;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +54,7 @@ public final class DynamicKeys {
     /** Tells if a running broker follows a dynamic value of this key. */
     public static boolean isFollowed(String key) {
         return FOLLOWED.contains(key)
+                || key.equals(RackRanges.KEY)
                 || (isDefaultOfTopics(key) && KeysWithoutEffect.of(key).isEmpty())
                 || (OF_LISTENER.matcher(key).matches() && UnknownKeys.isKnown(key))
                 || STATE.matcher(key).matches();

@@ -6,6 +6,7 @@ import io.ottla.broker.observe.console.oidc.OidcSettings;
 import io.ottla.broker.observe.web.KnownHosts;
 import io.ottla.broker.security.sasl.SaslSettingsReader;
 import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.configdef.RackRanges;
 import io.ottla.controller.driver.MetadataCheck;
 import io.ottla.controller.raft.RaftTimeouts;
 import io.ottla.plugin.PluginThreads;
@@ -84,6 +85,7 @@ final class OttlaKeys {
     private static final Set<String> ALL = Set.of(
             JOURNAL_MAX_BYTES,
             SHARDS,
+            RackRanges.KEY,
             PROVISION_TOPICS,
             PROVISION_FILES,
             PROVISION_MAX_REPLICAS,

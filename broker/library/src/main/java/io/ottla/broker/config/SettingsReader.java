@@ -56,6 +56,7 @@ final class SettingsReader {
         List<NodeSettings.NewUser> newUsers =
                 given.ofBitnami().isEmpty() ? List.of() : BitnamiVariables.apply(given.ofBitnami(), keys);
         MissingFeatures.drop(keys);
+        RackKeys.dropEmpty(keys);
         TierKeys.imply(keys);
         if (!keys.nameControllers()) {
             keys.warnings().addAll(ReplicationFactors.limitToOne(keys.values()));
@@ -178,6 +179,7 @@ final class SettingsReader {
         }
         PortWatchSettings.check(given);
         BalanceSettings.of(given);
+        RackKeys.checkRanges(keys, node);
         if (configs.namesSources()) {
             MirrorSettings.of(given);
         }

@@ -271,7 +271,12 @@ final class QuorumEndpoint implements AutoCloseable {
             listeners = listeners.plus(listener.listener(), listener);
         }
         ControllerRegistration registration = new ControllerRegistration(
-                own.nodeId(), incarnationId, false, listeners, TreePMap.from(FeaturePolicy.CURRENT.supported()));
+                own.nodeId(),
+                incarnationId,
+                false,
+                listeners,
+                TreePMap.from(FeaturePolicy.CURRENT.supported()),
+                settings.node().isBroker() ? Optional.empty() : settings.node().rack());
         controller.addListener(new ControllerRegistrar(link, registration));
         if (ports.isPresent()) {
             brokers = new BrokerWatch(

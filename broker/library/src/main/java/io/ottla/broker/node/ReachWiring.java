@@ -60,6 +60,7 @@ final class ReachWiring implements BrokerPart {
                         () -> started.unreached().size());
         membership.owner().sendEvenIfFull(turn -> started.check(turn, membership.member()::reaches));
         views.findLossOfLargePacketsBy(started::losesLargePackets);
+        views.findUnreachedBy(started::isUnreached);
         watch = Optional.of(started);
     }
 

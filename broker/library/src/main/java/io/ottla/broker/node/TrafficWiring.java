@@ -6,8 +6,10 @@ import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.quota.ClientQuotas;
 import io.ottla.broker.dispatch.quota.QuotaWindow;
+import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.shard.Shards;
 import java.util.List;
+import java.util.Optional;
 
 /** The APIs that write and read partitions, with their quotas and metrics. */
 final class TrafficWiring implements BrokerPart {
@@ -16,6 +18,7 @@ final class TrafficWiring implements BrokerPart {
     private final TransactionGuards guards;
     private final ClientQuotas quotas;
     private final SchemaSource schemas;
+    private final Optional<ZoneWiring> zones;
 
     TrafficWiring(Node node, Shards shards, PartitionService service, TransactionGuards guards, SchemaWiring registry) {
         this.node = node;
@@ -24,6 +27,15 @@ final class TrafficWiring implements BrokerPart {
         this.quotas = new ClientQuotas(
                 shards.all(), QuotaWindow.of(node.settings().configs().values()), node.budget());
         this.schemas = new SchemaSource(registry.lazy(), node.metrics());
+        // The settings have dropped any selector but the rack-aware one.
+        boolean hasSelector = !node.settings()
+                .configs()
+                .given()
+                .getOrDefault("replica.selector.class", "")
+                .isBlank();
+        this.zones = hasSelector || node.settings().node().rack().isPresent()
+                ? Optional.of(new ZoneWiring(node, service.partitions(), hasSelector))
+                : Optional.empty();
         service.register(node.metrics());
         if (node.settings().metricsListener().isPresent()) {
             service.partitions().countTraffic();
@@ -37,6 +49,14 @@ final class TrafficWiring implements BrokerPart {
     @Override
     public void follow(ControllerAccess cluster) {
         cluster.controller().addListener(quotas);
+        if (zones.isPresent()) {
+            zones.get().follow(cluster);
+        }
+    }
+
+    @Override
+    public List<Sign> signs() {
+        return zones.isPresent() ? zones.get().signs() : List.of();
     }
 
     @Override

@@ -41,7 +41,7 @@ final class StatusProgram extends ClientCommand {
                     "Tells if these nodes, separated by commas, can stop together without an outage.")
             .commaSeparated();
     private static final Option<List<String>> MAY_STOP_RACK = Option.text(
-                    "--may-stop-rack", "NAME", "Like --may-stop, for all brokers with this broker.rack.")
+                    "--may-stop-rack", "NAME", "Like --may-stop, for all nodes with this broker.rack.")
             .repeated();
     private static final Option<Boolean> WAIT = Option.flag("--wait", "With --may-stop: waits until they can.");
 

@@ -209,6 +209,7 @@ class InitProgramTest {
             assertThat(site.files().get(host + "/server.properties").lines())
                     .contains(
                             "broker.rack=" + host.charAt(0),
+                            "replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector",
                             "process.roles=broker" + (host.endsWith("1") ? ",controller" : ""),
                             "controller.quorum.bootstrap.servers=a1:9093,b1:9093,c1:9093");
         }

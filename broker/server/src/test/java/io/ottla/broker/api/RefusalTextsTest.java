@@ -9,6 +9,7 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.DescribeQuorumRequest;
 import io.ottla.wire.message.DescribeUserScramCredentialsRequest;
 import io.ottla.wire.message.ListPartitionReassignmentsRequest;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,7 +26,7 @@ class RefusalTextsTest {
                         .orElseThrow()
                         .errorMessage())
                 .isNull();
-        assertThat(new DescribeQuorumHandler(() -> null)
+        assertThat(new DescribeQuorumHandler(() -> null, id -> Optional.empty())
                         .failure(null, new DescribeQuorumRequest(), ERROR)
                         .orElseThrow()
                         .errorMessage())

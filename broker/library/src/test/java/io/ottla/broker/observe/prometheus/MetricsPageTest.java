@@ -87,6 +87,7 @@ class MetricsPageTest {
                 .set("controller.quorum.voters", "1@localhost:" + controllerPort)
                 .temporaryData()
                 .set("ottla.metrics.listener", "localhost:0")
+                .set("broker.rack", "a")
                 .set("ottla.schemas.listener", ":0")
                 .set("ottla.mirror.old.bootstrap.servers", "localhost:" + controllerPort)
                 .build();

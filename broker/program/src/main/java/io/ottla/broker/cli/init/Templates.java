@@ -46,6 +46,11 @@ record Templates(Roster roster) {
                 operations: [Read]
         """;
 
+    private static final String READS_FROM_FOLLOWERS = """
+
+            # Consumers with client.rack read in their own zone. For the others, set ottla.client.rack.ranges.
+            replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector""";
+
     private static final String SECURITY = """
         # TLS. New files take effect without a restart.
         ssl.keystore.type=PEM
@@ -103,7 +108,7 @@ record Templates(Roster roster) {
                         roster.nodeId(host),
                         isController ? "broker,controller" : "broker",
                         roster.racks().containsKey(host)
-                                ? "\nbroker.rack=" + roster.racks().get(host)
+                                ? "\nbroker.rack=" + roster.racks().get(host) + READS_FROM_FOLLOWERS
                                 : "",
                         roster.controllers().stream()
                                 .map(each -> roster.forControllers(each).toString())

@@ -7,6 +7,7 @@ import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.BrokerHeartbeat;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.RegisterBroker;
+import io.ottla.controller.image.ControllerRackField;
 import io.ottla.controller.image.ControllerRegistration;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -149,7 +150,8 @@ final class CommandMessages {
                                 .port(listener.port())
                                 .securityProtocol(listener.securityProtocol()))
                         .toList())
-                .features(features);
+                .features(features)
+                .unknownTaggedFields(ControllerRackField.of(controller.rack()));
         return new PeerCall<>(
                 ApiKey.CONTROLLER_REGISTRATION,
                 ApiKey.CONTROLLER_REGISTRATION.versions(),

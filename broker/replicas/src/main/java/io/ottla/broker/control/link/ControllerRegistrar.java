@@ -43,14 +43,16 @@ public final class ControllerRegistrar implements ImageListener {
     }
 
     /**
-     * True if the image has this controller with the same listeners and features. The incarnation id may differ, since
-     * a controller that becomes active registers itself with a new id.
+     * True if the image has this controller with the same listeners, features and rack. The incarnation id may differ, since
+     * a controller that becomes active registers itself with a new id. An active controller of Kafka or of an earlier
+     * release drops the rack, so each start sends the rack only until one registration is written.
      */
     private boolean isKnown(ClusterImage image) {
         ControllerRegistration known = image.nodes().controllers().get(own.id());
         return known != null
                 && known.listeners().equals(own.listeners())
-                && known.features().equals(own.features());
+                && known.features().equals(own.features())
+                && (known.rack().equals(own.rack()) || known.incarnationId().equals(own.incarnationId()));
     }
 
     /** Takes the answer to a registration. After a refusal, the next image leads to another attempt. */

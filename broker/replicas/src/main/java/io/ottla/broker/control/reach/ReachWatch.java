@@ -86,6 +86,11 @@ public final class ReachWatch {
         return List.copyOf(unreached.keySet());
     }
 
+    /** Called from any thread. */
+    public boolean isUnreached(int brokerId) {
+        return unreached.containsKey(brokerId);
+    }
+
     /** True if small messages pass between this broker and the other, and large ones do not. Called from any thread. */
     public boolean losesLargePackets(int brokerId) {
         return probes.losesLarge(brokerId);

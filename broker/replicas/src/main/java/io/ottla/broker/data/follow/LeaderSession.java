@@ -110,7 +110,9 @@ final class LeaderSession {
                 .lastFetchedEpoch(position.lastEpoch())
                 .logStartOffset(position.logStartOffset())
                 .partitionMaxBytes(Math.min(settings.partitionMaxBytes(), copied.fetchBytesMax()));
-        return settings.servesConsumers() ? asked.highWatermark(copied.leaderHighWatermark()) : asked;
+        boolean servesConsumers =
+                settings.servesConsumers() || copied.partition().hasServedConsumersAsFollower();
+        return servesConsumers ? asked.highWatermark(copied.leaderHighWatermark()) : asked;
     }
 
     private List<ForgottenTopic> forgottenTopics() {

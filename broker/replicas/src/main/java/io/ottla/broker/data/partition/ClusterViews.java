@@ -27,6 +27,7 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
     private volatile ClusterView current;
 
     private volatile IntPredicate losesLargePackets = brokerId -> false;
+    private volatile IntPredicate isUnreached = brokerId -> false;
     private volatile boolean wasRegistered;
     /** Lets partitions with equal leaderships share one object, to save memory. Emptied when full. */
     private final Map<Leadership, Leadership> leaderships = new ConcurrentHashMap<>();
@@ -181,6 +182,16 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
     @Override
     public boolean losesLargePackets(int brokerId) {
         return losesLargePackets.test(brokerId);
+    }
+
+    /** @param brokers takes the id of a broker, on any thread */
+    public void findUnreachedBy(IntPredicate brokers) {
+        isUnreached = brokers;
+    }
+
+    /** True if another broker is active, but has not responded to this broker for seconds. */
+    public boolean isUnreached(int brokerId) {
+        return isUnreached.test(brokerId);
     }
 
     @Override

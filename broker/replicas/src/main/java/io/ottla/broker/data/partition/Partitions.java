@@ -1,6 +1,7 @@
 package io.ottla.broker.data.partition;
 
 import io.ottla.broker.data.replica.InSyncChanges;
+import io.ottla.broker.data.zone.Zones;
 import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.shard.SendBurst;
 import io.ottla.broker.shard.Shard;
@@ -11,6 +12,7 @@ import io.ottla.storage.job.DiskJobs;
 import io.ottla.storage.log.environment.LogEnvironment;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -24,6 +26,7 @@ public final class Partitions {
     private volatile TopicTraffic traffic;
 
     private volatile TrafficProbe probe = TrafficProbe.NONE;
+    private volatile Optional<Zones> zones = Optional.empty();
 
     /**
      * @param disk runs all work on the disk except reads
@@ -93,6 +96,16 @@ public final class Partitions {
 
     public TrafficProbe probe() {
         return probe;
+    }
+
+    /** Tells the clients of these partitions apart by their zones from now on. */
+    public void serveBy(Zones given) {
+        zones = Optional.of(given);
+    }
+
+    /** Empty if the broker has neither a rack nor a replica selector. */
+    public Optional<Zones> zones() {
+        return zones;
     }
 
     /** The calling thread's own {@link SendBurst}. */

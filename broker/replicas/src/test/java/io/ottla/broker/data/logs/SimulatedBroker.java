@@ -392,6 +392,11 @@ public final class SimulatedBroker {
         return answered.response();
     }
 
+    /** The connection of the next requests. */
+    public ConnectionInfo connection() {
+        return connection;
+    }
+
     /** Sends the next requests over a new connection. */
     public void reconnect() {
         connection = newConnection();

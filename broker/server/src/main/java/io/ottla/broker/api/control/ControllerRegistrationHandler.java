@@ -7,6 +7,7 @@ import io.ottla.controller.Controller;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.RegisterController;
+import io.ottla.controller.image.ControllerRackField;
 import io.ottla.controller.image.ControllerRegistration;
 import io.ottla.controller.image.FeatureRange;
 import io.ottla.controller.image.ListenerEndpoint;
@@ -68,7 +69,12 @@ public record ControllerRegistrationHandler(Controller controller)
                     feature.name(), new FeatureRange(feature.minSupportedVersion(), feature.maxSupportedVersion()));
         }
         return new ControllerRegistration(
-                request.controllerId(), request.incarnationId(), request.zkMigrationReady(), listeners, features);
+                request.controllerId(),
+                request.incarnationId(),
+                request.zkMigrationReady(),
+                listeners,
+                features,
+                ControllerRackField.in(request.unknownTaggedFields()));
     }
 
     /**

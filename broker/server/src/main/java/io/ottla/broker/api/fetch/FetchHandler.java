@@ -15,11 +15,13 @@ import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.replica.FollowerId;
 import io.ottla.broker.data.replica.ReplicaBrokers;
 import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.OwnCall;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.dispatch.quota.ClientQuotas;
 import io.ottla.broker.shard.Gather;
+import io.ottla.broker.shard.Lazy;
 import io.ottla.broker.shard.NextStep;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardMessage;
@@ -35,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Fetch, versions 4 to 18: long polling, sessions (KIP-227), isolation levels, truncation detection (KIP-595) and hints
@@ -45,16 +48,13 @@ import java.util.Optional;
  * high watermark gets its answer at once (KIP-1166). Other fetches may wait for new records. A follower ends this wait
  * by sending another request on the connection, for example when it has to copy more partitions.
  *
- * <p>Consumers may read from followers too, up to the high watermark that the follower knows. With the rack-aware
- * {@code replica.selector.class}, the leader sends them to a replica in their own rack (KIP-392).
+ * <p>Consumers may read from followers too, up to the high watermark that the follower knows. The
+ * {@link RackAwareSelector} sends them to a replica in their own rack (KIP-392).
  *
  * <p>Each {@link Shard} owns some partitions and some sessions. A request is handled on its home shard. This is the
  * shard that owns the request's session. Without a session, it is the shard of the first partition.
  */
 public final class FetchHandler implements ApiHandler<FetchRequest, FetchResponse> {
-    /** Clients of earlier versions expect records from the leader alone. */
-    private static final int FIRST_VERSION_WITH_RACK = 11;
-
     private static final int FIRST_VERSION_BY_TOPIC_ID = 13;
     private static final int FIRST_VERSION_WITH_REPLICA_STATE = 15;
 
@@ -65,8 +65,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
     private final ClientQuotas quotas;
     private final LeaderThrottle throttle;
     private final List<FetchSessionCache> sessions;
-    /** True if consumers are sent to replicas in their own rack. */
-    private final boolean isRackAware;
+    private final Lazy<Function<TopicPartition, Redirects>> redirects;
 
     /**
      * @param maxBytes {@code fetch.max.bytes}: the most that one response contains
@@ -84,8 +83,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
         this.quotas = quotas;
         this.throttle = new LeaderThrottle(views);
         this.maxBytes = maxBytes;
-        this.isRackAware = RackAwareSelector.CLASS_NAME.equals(
-                views.current().fileConfigs().get("replica.selector.class"));
+        this.redirects = new Lazy<>(() -> ZoneFetch.redirectsOf(partitions));
         this.sessions = sessions;
     }
 
@@ -124,6 +122,9 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
         boolean hasState = context.apiVersion() >= FIRST_VERSION_WITH_REPLICA_STATE;
         int replicaId = hasState ? request.replicaState().replicaId() : request.replicaId();
         FetchSessionRequest session = sessionRequest(context.apiVersion(), request, replicaId, view);
+        Optional<ZoneFetch> zone = partitions.zones().isEmpty() || OwnCall.made(context)
+                ? Optional.empty()
+                : Optional.of(new ZoneFetch(partitions.zones().orElseThrow(), view, context, request, replicaId));
         FetchTerms terms;
         if (replicaId >= 0) {
             long brokerEpoch = hasState ? request.replicaState().replicaEpoch() : ReplicaBrokers.NO_EPOCH;
@@ -131,13 +132,13 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
         } else if (RangeReads.isOne(request)) {
             terms = termsOfReplica(context, request, null);
         } else {
-            terms = termsOfClient(context, request, !isOfRegistry(context, session));
+            terms = termsOfClient(context, request, !isOfRegistry(context, session), zone);
         }
         if (terms.fromFollower() && context.access().waits()) {
             // The shard gets the same answer without waiting.
             boolean unused = context.access().may(Operation.CLUSTER_ACTION);
         }
-        Opening opening = new Opening(context, session, terms, responder, FetchChecksum.isIn(request));
+        Opening opening = new Opening(context, session, terms, responder, FetchChecksum.isIn(request), zone);
         Shard home = homeOf(session);
         home.send(opening);
         Runnable endWait = () -> home.sendEvenIfFull(turn -> opening.endWait());
@@ -173,15 +174,17 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                 && context.access().sees(Operation.CLUSTER_ACTION);
     }
 
-    private FetchTerms termsOfClient(RequestContext context, FetchRequest request, boolean hasQuota) {
+    private FetchTerms termsOfClient(
+            RequestContext context, FetchRequest request, boolean hasQuota, Optional<ZoneFetch> zone) {
         Optional<ClientQuotas.Account> account = hasQuota ? quotas.ofReader(context) : Optional.empty();
         int responseBytesMax = Math.min(
                 Math.min(request.maxBytes(), maxBytes),
                 account.map(ClientQuotas.Account::burstBytes).orElse(Integer.MAX_VALUE));
+        Isolation isolation = Isolation.ofConsumer(request.isolationLevel());
         return new FetchTerms(
                 null,
-                selectorFor(context, request.rackId()),
-                Isolation.ofConsumer(request.isolationLevel()),
+                selectorFor(context, zone, isolation),
+                isolation,
                 responseBytesMax,
                 Math.min(request.minBytes(), responseBytesMax),
                 request.maxWaitMs(),
@@ -190,13 +193,11 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                 context.access());
     }
 
-    private ReplicaSelector selectorFor(RequestContext context, String rack) {
-        if (context.apiVersion() < FIRST_VERSION_WITH_RACK) {
+    private ReplicaSelector selectorFor(RequestContext context, Optional<ZoneFetch> zone, Isolation isolation) {
+        if (context.apiVersion() < ZoneFetch.FIRST_VERSION_WITH_RACK) {
             return null;
         }
-        return isRackAware && !rack.isEmpty()
-                ? new RackAwareSelector(views, rack, context.connection().listenerName())
-                : ReplicaSelector.LEADER;
+        return zone.isPresent() ? zone.get().selector(views, redirects, isolation) : ReplicaSelector.LEADER;
     }
 
     /** A client over its request quota gets no records. Its byte quota is then not charged. */
@@ -269,6 +270,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
         private final FetchTerms terms;
         private final Responder<FetchResponse> responder;
         private final boolean wantsChecksum;
+        private final Optional<ZoneFetch> zone;
         /** Null until the fetch has begun; stays null if the request fails before that. */
         private Fetch fetch;
 
@@ -277,7 +279,9 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                 FetchSessionRequest session,
                 FetchTerms terms,
                 Responder<FetchResponse> responder,
-                boolean wantsChecksum) {
+                boolean wantsChecksum,
+                Optional<ZoneFetch> zone) {
+            this.zone = zone;
             this.wantsChecksum = wantsChecksum;
             this.context = context;
             this.session = session;
@@ -325,6 +329,9 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                     FetchResponse response = answers.response(answer).throttleTimeMs(throttleTimeMs);
                     if (wantsChecksum) {
                         FetchChecksum.addTo(response);
+                    }
+                    if (zone.isPresent()) {
+                        zone.get().count(answer, response);
                     }
                     responder.sendThrottled(response, throttleTimeMs);
                 }

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param records null when there are none
  * @param aborted the aborted transactions among the records; null unless the client asked for committed records only
  * @param divergingEpoch where the client's log and the broker's log diverge
- * @param readReplica the follower that the client should read from instead
+ * @param readReplica the replica that the client should read from instead
  * @param exhausted true if the fetch must be answered at once, for example because waiting would add no records
  * @param atEnd see {@link FetchedPartition#atEnd}
  * @param leaderBytes the partition's count of its leader's traffic; null if these records are not part of it
@@ -62,8 +62,8 @@ record FetchedRecords(
                 null);
     }
 
-    /** Sends the client to the replica {@code follower}. */
-    static FetchedRecords elsewhere(FetchTarget target, Offsets offsets, OptionalInt follower) {
+    /** Sends the client to another replica. */
+    static FetchedRecords elsewhere(FetchTarget target, Offsets offsets, OptionalInt replica) {
         return new FetchedRecords(
                 target,
                 ErrorCode.NONE,
@@ -71,7 +71,7 @@ record FetchedRecords(
                 null,
                 null,
                 Optional.empty(),
-                follower,
+                replica,
                 true,
                 false,
                 Throttling.NONE,

@@ -1,39 +1,84 @@
 package io.ottla.broker.api.fetch;
 
-import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.controller.image.BrokerRegistration;
+import io.ottla.storage.TopicPartition;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.function.Function;
 
 /**
- * Lets a consumer read from a follower in its own rack ({@code client.rack}). If there are several, the follower with
- * the most records is chosen. The consumer reads from the leader if the leader is in that rack, or if no follower is.
+ * Lets the consumer of one request read from a replica in its own rack.
  *
- * @param listenerName the listener that the consumer uses; brokers without it are never chosen
+ * <p>A leader in another rack sends the consumer to the in-sync follower in that rack with the most records. It does so
+ * only when records are waiting, so that {@link Redirects} can tell whether the consumer has got any.
+ *
+ * <p>A follower sends the consumer back to the leader if the follower is out of sync, or cannot reach the leader.
+ * It also does so for an offset outside its log: only the leader knows if that offset is out of range,
+ * and some clients skip records or stop at that error.
+ *
+ * @param redirects returns the notes of a partition's shard
  */
-record RackAwareSelector(ClusterViews views, String rack, String listenerName) implements ReplicaSelector {
-    /** The name of this selector in {@code replica.selector.class}. */
-    static final String CLASS_NAME = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
+record RackAwareSelector(ClusterViews views, Function<TopicPartition, Redirects> redirects, Reader reader)
+        implements ReplicaSelector {
+    /** @param listenerName the listener that the consumer uses; brokers without it are never chosen */
+    record Reader(Redirects.Request request, String rack, String listenerName, Isolation isolation) {}
 
     @Override
-    public OptionalInt select(Partition partition, long fetchOffset) {
-        ClusterView view = views.current();
-        if (isInRack(view, view.nodeId())) {
-            return OptionalInt.empty();
-        }
-        return partition.followersWith(fetchOffset).stream()
-                .mapToInt(follower -> follower)
-                .filter(follower -> isInRack(view, follower))
-                .findFirst();
+    public Choice select(Partition partition, long fetchOffset) {
+        return partition.leadership().leads() ? asLeader(partition, fetchOffset) : asFollower(partition, fetchOffset);
     }
 
-    private boolean isInRack(ClusterView view, int brokerId) {
-        BrokerRegistration broker = view.image().nodes().broker(brokerId);
-        return broker != null
-                && broker.isActive()
-                && broker.listeners().containsKey(listenerName)
-                && broker.rack().equals(Optional.of(rack));
+    private Choice asLeader(Partition partition, long fetchOffset) {
+        if (fetchOffset >= readableEndOffset(partition)
+                || isInRack(views.current().nodeId())) {
+            return Choice.HERE;
+        }
+        Optional<Integer> follower = partition.followersWith(fetchOffset).stream()
+                .filter(this::isInRack)
+                .findFirst();
+        TopicPartition name = partition.name();
+        return follower.isPresent() && redirects.apply(name).toFollower(reader.request(), name, fetchOffset)
+                ? Choice.of(follower.get())
+                : Choice.HERE;
+    }
+
+    private long readableEndOffset(Partition partition) {
+        long endOffset = reader.isolation() == Isolation.LAST_STABLE
+                ? partition.log().lastStableOffset()
+                : partition.highWatermark();
+        return Math.min(endOffset, partition.log().heldOffset());
+    }
+
+    private Choice asFollower(Partition partition, long fetchOffset) {
+        int leaderId = partition.leadership().leaderId();
+        boolean isInLog = fetchOffset >= partition.log().logStartOffset()
+                && fetchOffset <= partition.log().logEndOffset();
+        if (!isOpen(leaderId)) {
+            return isInLog ? Choice.HERE : Choice.NOT_LEADER;
+        }
+        if (isInLog && partition.leadership().inSync() && !views.isUnreached(leaderId)) {
+            partition.noteConsumerOfFollower();
+            return Choice.HERE;
+        }
+        TopicPartition name = partition.name();
+        return redirects.apply(name).toLeader(reader.request(), name, fetchOffset)
+                ? Choice.of(leaderId)
+                : Choice.NOT_LEADER;
+    }
+
+    private boolean isInRack(int brokerId) {
+        BrokerRegistration broker = views.current().image().nodes().broker(brokerId);
+        return isOpen(broker) && reader.rack().equals(broker.rack().orElse(null));
+    }
+
+    private boolean isOpen(int brokerId) {
+        return isOpen(views.current().image().nodes().broker(brokerId));
+    }
+
+    /** True if the broker serves clients at the consumer's listener. */
+    private boolean isOpen(BrokerRegistration broker) {
+        return broker != null && broker.isActive() && broker.listeners().containsKey(reader.listenerName());
     }
 }

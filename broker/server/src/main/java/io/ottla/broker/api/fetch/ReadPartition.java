@@ -146,9 +146,12 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
             return Optional.of(FetchedRecords.failed(asked.target(), error));
         }
         if (terms.selector() != null) {
-            OptionalInt follower = terms.selector().select(partition, asked.fetchOffset());
-            if (follower.isPresent()) {
-                return Optional.of(FetchedRecords.elsewhere(asked.target(), offsets(), follower));
+            ReplicaSelector.Choice choice = terms.selector().select(partition, asked.fetchOffset());
+            if (choice.error() != ErrorCode.NONE) {
+                return Optional.of(FetchedRecords.failed(asked.target(), choice.error()));
+            }
+            if (choice.replica().isPresent()) {
+                return Optional.of(FetchedRecords.elsewhere(asked.target(), offsets(), choice.replica()));
             }
         }
         if (asked.lastFetchedEpoch() >= 0) {

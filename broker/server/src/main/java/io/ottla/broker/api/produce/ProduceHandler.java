@@ -111,6 +111,9 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
 
     @Override
     public void handle(RequestContext context, ProduceRequest request, Responder<ProduceResponse> responder) {
+        if (partitions.zones().isPresent()) {
+            partitions.zones().orElseThrow().countProduced(context);
+        }
         if (request.acks() == ConditionalAppend.ACKS
                 && ConditionalAppend.in(request).isPresent()) {
             schemaAppends.get().handle(context, request, responder);

@@ -9,6 +9,7 @@ import io.ottla.broker.observe.status.sign.RefusalsField;
 import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.TopicNames;
+import io.ottla.controller.image.ControllerRackField;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.RawTaggedField;
@@ -23,12 +24,14 @@ import io.ottla.wire.message.DescribeQuorumResponse.TopicData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
  * DescribeQuorum, versions 0 to 2: lists the voters and observers of the quorum, and how far each has copied the
  * metadata log. The only quorum is that of {@code __cluster_metadata-0}. With a {@link RefusalsField}, a client also
- * gets the refusals of the active controller, whose own listener it usually cannot reach.
+ * gets the refusals of the active controller, whose own listener it usually cannot reach. Dedicated controllers
+ * come with their racks: see {@link ControllerRackField}.
  */
 public final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumRequest, DescribeQuorumResponse> {
     private static final int NO_LEADER = -1;
@@ -36,9 +39,14 @@ public final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumReq
     private static final int FIRST_VERSION_WITH_DIRECTORIES = 2;
 
     private final Supplier<QuorumInfo> known;
+    private final IntFunction<Optional<String>> racks;
 
-    /** @param known the quorum as this node knows it now */
-    public DescribeQuorumHandler(Supplier<QuorumInfo> known) {
+    /**
+     * @param known the quorum as this node knows it now
+     * @param racks takes a node's id, and returns its rack if it is a dedicated controller
+     */
+    public DescribeQuorumHandler(Supplier<QuorumInfo> known, IntFunction<Optional<String>> racks) {
+        this.racks = racks;
         this.known = known;
     }
 
@@ -91,7 +99,7 @@ public final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumReq
                         new TopicData().topicName(TopicNames.METADATA_LOG).partitions(List.of(partition))));
     }
 
-    private static DescribeQuorumResponse described(QuorumInfo quorum, int version, List<RawTaggedField> refusals) {
+    private DescribeQuorumResponse described(QuorumInfo quorum, int version, List<RawTaggedField> refusals) {
         PartitionData partition = new PartitionData()
                 .partitionIndex(0)
                 .leaderId(quorum.leaderId().orElse(NO_LEADER))
@@ -106,7 +114,7 @@ public final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumReq
         return version < FIRST_VERSION_WITH_NODES ? response : response.nodes(nodes(quorum.voters()));
     }
 
-    private static List<ReplicaState> states(List<QuorumInfo.Replica> replicas, int version) {
+    private List<ReplicaState> states(List<QuorumInfo.Replica> replicas, int version) {
         List<ReplicaState> states = new ArrayList<>();
         for (QuorumInfo.Replica replica : replicas) {
             states.add(new ReplicaState()
@@ -114,7 +122,8 @@ public final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumReq
                     .replicaDirectoryId(version < FIRST_VERSION_WITH_DIRECTORIES ? Uuid.ZERO : replica.directoryId())
                     .logEndOffset(replica.logEndOffset())
                     .lastFetchTimestamp(replica.lastFetchTimestampMs())
-                    .lastCaughtUpTimestamp(replica.lastCaughtUpTimestampMs()));
+                    .lastCaughtUpTimestamp(replica.lastCaughtUpTimestampMs())
+                    .unknownTaggedFields(ControllerRackField.of(racks.apply(replica.id()))));
         }
         return states;
     }

@@ -4,8 +4,10 @@ import io.ottla.broker.control.quorum.InboundRequests;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.LazyHandler;
 import io.ottla.controller.Controller;
+import io.ottla.controller.image.ControllerRegistration;
 import io.ottla.wire.api.ApiKey;
 import java.util.List;
+import java.util.Optional;
 
 /** The handlers of the APIs of the controllers' quorum. */
 public final class QuorumHandlers {
@@ -24,7 +26,11 @@ public final class QuorumHandlers {
 
     /** The requests that only read. Every node offers them, also one that no other can join. */
     public static List<ApiHandler<?, ?>> forReaders(Controller controller) {
-        return List.of(new DescribeQuorumHandler(controller::quorum));
+        return List.of(new DescribeQuorumHandler(
+                controller::quorum,
+                id -> Optional.ofNullable(
+                                controller.image().nodes().controllers().get(id))
+                        .flatMap(ControllerRegistration::rack)));
     }
 
     /** Refuses the requests that add and remove voters, at a node that no other can join. */

@@ -9,6 +9,7 @@ import io.ottla.broker.data.share.ShareTarget;
 import io.ottla.broker.data.share.ShareTerms;
 import io.ottla.broker.data.share.flight.Demand;
 import io.ottla.broker.data.share.session.ShareSession;
+import io.ottla.broker.data.zone.Zones;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.dispatch.quota.ClientQuotas;
 import io.ottla.broker.shard.ShardMessage;
@@ -44,6 +45,9 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
     private final Acknowledgements acknowledgements;
     private final ShareFetchAnswer answer;
 
+    /** The rack of the consumer's address; empty if it is unknown. */
+    private final Optional<String> rack;
+
     /** The partitions that the request adds to its session. The answer names them even if they have no records. */
     private final Set<ReplicaId> added = new LinkedHashSet<>();
 
@@ -64,6 +68,10 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
         this.responder = responder;
         this.acknowledgements = Acknowledgements.of(call, request);
         this.answer = new ShareFetchAnswer(call);
+        this.rack = call.shares()
+                .partitions()
+                .zones()
+                .flatMap(zones -> zones.rackOf(call.context().connection()));
     }
 
     void start() {
@@ -195,6 +203,7 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
     private void count(String topic, int bytes) {
         Partitions partitions = call.shares().partitions();
         partitions.probe().delivered(topic, bytes);
+        partitions.zones().ifPresent(zones -> zones.count(Zones.Traffic.CONSUME, rack, bytes));
         if (partitions.traffic() != null) {
             partitions.traffic().read(topic, bytes);
         }

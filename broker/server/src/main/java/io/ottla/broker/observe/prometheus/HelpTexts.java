@@ -137,6 +137,12 @@ final class HelpTexts {
             entry("scrub_rounds_total", "Completed checks of all logs in the background"),
             entry("logs_unsure", "Logs that may have lost their end in a crash, and are not back in sync"),
             entry("logs_short", "Logs that are new or known to lack records, and are not in sync yet"),
+            entry(
+                    "cross_zone_bytes_total",
+                    "Bytes that this broker has exchanged with clients and followers in other racks"),
+            entry(
+                    "unknown_zone_bytes_total",
+                    "Bytes that this broker has exchanged with clients and followers whose rack is unknown"),
             entry("logs_shortened_total", "Logs that a start has found missing, or without their end"),
             entry(
                     "replica_responses_refused_total",

@@ -10,8 +10,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -93,6 +95,16 @@ public record ClusterState(
         return brokers.stream()
                 .filter(broker -> broker.rack().isPresent())
                 .collect(Collectors.groupingBy(broker -> broker.rack().get(), TreeMap::new, Collectors.toList()));
+    }
+
+    /** The ids of the brokers and dedicated controllers of each rack, by its name. */
+    public SortedMap<String, SortedSet<Integer>> nodesByRack() {
+        SortedMap<String, SortedSet<Integer>> nodes = new TreeMap<>();
+        BiConsumer<Integer, Optional<String>> add = (id, rack) -> rack.ifPresent(
+                name -> nodes.computeIfAbsent(name, any -> new TreeSet<>()).add(id));
+        brokers.forEach(broker -> add.accept(broker.id(), broker.rack()));
+        quorum.ifPresent(known -> known.voters().forEach(voter -> add.accept(voter.id(), voter.rack())));
+        return nodes;
     }
 
     /** The brokers that say that they cannot reach this one. A fenced broker is no witness, since it may be cut off. */

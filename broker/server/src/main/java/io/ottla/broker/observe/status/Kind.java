@@ -70,6 +70,8 @@ public enum Kind {
     MOVES(Level.NOTE, "docs/cluster.md#rebalance-partitions"),
     MIN_INSYNC_LOW(Level.NOTE, "docs/cluster.md#replication-and-failover"),
     MIN_INSYNC_HIGH(Level.NOTE, "docs/cluster.md#replication-and-failover"),
+    RACK_MISSING(Level.NOTE, "docs/cluster.md#a-cluster-in-three-zones"),
+    READS_CROSS_ZONES(Level.NOTE, "docs/zones.md#what-status-advises"),
     GROUP_LEFT_OVER(Level.NOTE, "docs/groups.md#consumer-groups"),
 
     // The obstacles to the stop of a node.

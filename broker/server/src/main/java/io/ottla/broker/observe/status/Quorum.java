@@ -2,6 +2,7 @@ package io.ottla.broker.observe.status;
 
 import io.ottla.broker.observe.status.sign.RefusalsField;
 import io.ottla.broker.refusal.Tally;
+import io.ottla.controller.image.ControllerRackField;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.DescribeQuorumResponse.PartitionData;
 import io.ottla.wire.message.DescribeQuorumResponse.ReplicaState;
@@ -33,10 +34,13 @@ public record Quorum(int activeId, List<Voter> voters, List<Tally> refusals) {
         SILENT
     }
 
-    /** @param lostDirectory the voter's directory id, if its node runs with another one, and so without a vote */
-    public record Voter(int id, State state, Optional<Uuid> lostDirectory) {
+    /**
+     * @param lostDirectory the voter's directory id, if its node runs with another one, and so without a vote
+     * @param rack the rack of a dedicated controller
+     */
+    public record Voter(int id, State state, Optional<Uuid> lostDirectory, Optional<String> rack) {
         public Voter(int id, State state) {
-            this(id, state, Optional.empty());
+            this(id, state, Optional.empty(), Optional.empty());
         }
     }
 
@@ -75,7 +79,8 @@ public record Quorum(int activeId, List<Voter> voters, List<Tally> refusals) {
                     return new Voter(
                             voter.replicaId(),
                             state,
-                            Optional.of(voter.replicaDirectoryId()).filter(any -> hasLostVote));
+                            Optional.of(voter.replicaDirectoryId()).filter(any -> hasLostVote),
+                            ControllerRackField.in(voter.unknownTaggedFields()));
                 })
                 .sorted(Comparator.comparingInt(Voter::id))
                 .toList();

@@ -43,6 +43,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -61,7 +62,7 @@ class EnvelopeHandlerTest {
     private final EnvelopeHandler handler = new EnvelopeHandler(List.of(
             new NotingHandler(),
             new RaftHandler(RaftHandler.Api.VOTE, null),
-            new DescribeQuorumHandler(EnvelopeHandlerTest::followedQuorum)));
+            new DescribeQuorumHandler(EnvelopeHandlerTest::followedQuorum, id -> Optional.empty())));
 
     @BeforeEach
     void addBroker() {

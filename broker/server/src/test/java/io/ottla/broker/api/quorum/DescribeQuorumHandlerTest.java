@@ -9,6 +9,7 @@ import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.DescribeQuorumRequest;
 import io.ottla.wire.message.DescribeQuorumResponse;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,11 @@ class DescribeQuorumHandlerTest {
                 .topics(List.of(new DescribeQuorumRequest.TopicData()
                         .topicName("__cluster_metadata")
                         .partitions(List.of(new DescribeQuorumRequest.PartitionData()))));
-        return Calls.call(new DescribeQuorumHandler(() -> quorum), VERSION, request, DescribeQuorumResponse::read)
+        return Calls.call(
+                        new DescribeQuorumHandler(() -> quorum, id -> Optional.empty()),
+                        VERSION,
+                        request,
+                        DescribeQuorumResponse::read)
                 .topics()
                 .get(0)
                 .partitions()

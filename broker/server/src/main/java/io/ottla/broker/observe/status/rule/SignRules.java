@@ -33,7 +33,7 @@ record SignRules(int brokerId, Sign sign) {
                 .toList();
     }
 
-    /** Returns null for work, and for a sign that {@link NodeRules}, {@link DiskRules} or {@link MirrorRules} judges. */
+    /** Returns null for work, and for a sign that other rules judge, such as {@link NodeRules}. */
     private Finding finding() {
         return switch (sign.type()) {
             case DISK_HANGS,
@@ -45,6 +45,7 @@ record SignRules(int brokerId, Sign sign) {
                     REPLICA_FULL,
                     REPLICA_SLOW,
                     MIRROR_LAG,
+                    READS_CROSS_ZONES,
                     WORK,
                     WORK_PACED -> null;
             case REPLICA_OFFLINE -> offline();

@@ -26,10 +26,11 @@ final class SpreadRules {
     private SpreadRules() {}
 
     static List<Finding> apply(ClusterState state) {
-        if (state.racks().size() < 2) {
+        if (state.nodesByRack().size() < 2) {
             return List.of();
         }
-        Optional<Finding> ofReplicas = replicas(state).or(() -> replicasBesideCordons(state));
+        Optional<Finding> ofReplicas =
+                state.racks().size() < 2 ? Optional.empty() : replicas(state).or(() -> replicasBesideCordons(state));
         return Stream.concat(ofReplicas.stream(), state.quorum().flatMap(quorum -> voters(state, quorum)).stream())
                 .toList();
     }
@@ -103,19 +104,16 @@ final class SpreadRules {
         return (left == 0 && leftAtBest > 0) || (left < partition.needed() && leftAtBest >= partition.needed());
     }
 
-    /** Only a controller that is also a broker tells its rack. */
     private static Optional<Finding> voters(ClusterState state, Quorum quorum) {
         int voters = quorum.voters().size();
         int spare = (voters - 1) / 2;
-        if (Math.ceilDiv(voters, state.racks().size()) > spare) {
+        var racks = state.nodesByRack();
+        if (Math.ceilDiv(voters, racks.size()) > spare) {
             return Optional.empty();
         }
         Set<Integer> ids = quorum.voters().stream().map(Quorum.Voter::id).collect(Collectors.toSet());
-        for (var rack : state.racks().entrySet()) {
-            List<Integer> own = rack.getValue().stream()
-                    .map(Broker::id)
-                    .filter(ids::contains)
-                    .toList();
+        for (var rack : racks.entrySet()) {
+            List<Integer> own = rack.getValue().stream().filter(ids::contains).toList();
             if (own.size() > spare) {
                 return Optional.of(Finding.of(
                                 Kind.CONTROLLERS_SHARE_RACK,

@@ -28,7 +28,8 @@ public record Status(ClusterState state, List<Finding> findings) {
                         ClientRules.apply(state),
                         RefusalRules.apply(state),
                         SettingRules.apply(state),
-                        SpreadRules.apply(state))
+                        SpreadRules.apply(state),
+                        ZoneRules.apply(state))
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(Finding::kind))
                 .toList();

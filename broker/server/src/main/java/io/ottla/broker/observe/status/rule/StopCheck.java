@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,11 +47,11 @@ public record StopCheck(List<Integer> nodeIds, List<Integer> rackless, List<Find
         UNKNOWN
     }
 
-    /** The nodes that are to stop: those with these ids, and the brokers of these racks. */
+    /** The nodes that are to stop: those with these ids, and the nodes of these racks. */
     public record Nodes(List<Integer> ids, List<String> racks) {
         /** Returns a sentence if the cluster is known to lack one of them. */
         public Optional<String> lackIn(ClusterState state) {
-            Set<String> known = state.racks().keySet();
+            Set<String> known = state.nodesByRack().keySet();
             Optional<Quorum> active = state.quorum().filter(Quorum::isActive);
             return Stream.concat(
                             racks.stream()
@@ -68,7 +69,7 @@ public record StopCheck(List<Integer> nodeIds, List<Integer> rackless, List<Find
     /** @param nodes those of which the cluster {@linkplain Nodes#lackIn lacks} none */
     public static StopCheck of(ClusterState state, Nodes nodes, Set<Kind> ignored) {
         SortedSet<Integer> stopping = new TreeSet<>(nodes.ids());
-        nodes.racks().forEach(rack -> state.racks().get(rack).forEach(broker -> stopping.add(broker.id())));
+        nodes.racks().forEach(rack -> stopping.addAll(state.nodesByRack().get(rack)));
         List<Finding> obstacles = Stream.concat(
                         state.quorum().flatMap(quorum -> ofQuorum(quorum, stopping)).stream(),
                         ofPartitions(state, stopping).stream())
@@ -82,11 +83,12 @@ public record StopCheck(List<Integer> nodeIds, List<Integer> rackless, List<Find
     }
 
     private static List<Integer> rackless(ClusterState state, Set<Integer> stopping) {
+        Set<Integer> inRacks = new HashSet<>();
+        state.nodesByRack().values().forEach(inRacks::addAll);
         return Stream.concat(
                         state.brokers().stream().map(Broker::id),
                         state.quorum().stream().flatMap(quorum -> voters(quorum).stream()))
-                .filter(id -> !stopping.contains(id)
-                        && state.broker(id).flatMap(Broker::rack).isEmpty())
+                .filter(id -> !stopping.contains(id) && !inRacks.contains(id))
                 .distinct()
                 .sorted()
                 .toList();

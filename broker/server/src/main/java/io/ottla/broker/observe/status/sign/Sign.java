@@ -101,6 +101,8 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         RESTORE_UNFINISHED,
         /** A key holds up a share group. The detail is the offset of its first unfinished record, a blank, and the key. */
         KEY_HOLDS_UP,
+        /** No fault: counts the bytes that consumers have lately read in other zones. See {@link CrossingReadsSign}. */
+        READS_CROSS_ZONES,
         /** No fault, but {@link Work} in the background. */
         WORK,
         /** No fault: a disk's pace holds work back. The amount is the limit in bytes a second, and the detail the log directory. */
