@@ -69,7 +69,9 @@ class Pod:
 
     def inside(self, container: Json, command: Sequence[str]) -> list[str | Path]:
         """Returns the command line that runs a command in a container."""
-        fields = {"metadata.name": self.name, "status.hostIP": MACHINE}
+        fields = {"metadata.name": self.name, "status.hostIP": MACHINE,
+                  # Kubernetes can copy this label from the machine. Each pod is taken to have a zone of its own.
+                  "metadata.labels['topology.kubernetes.io/zone']": f"zone-of-{self.name}"}
         variables: dict[str, str] = {}
         for each in container.get("env", []):
             variables[each["name"]] = (fields[each["valueFrom"]["fieldRef"]["fieldPath"]] if "valueFrom" in each

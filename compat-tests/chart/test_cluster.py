@@ -75,6 +75,7 @@ class Plain(ClusterTest):
         settings = self.admin("describe_configs", ConfigResource("broker", "0"))
         self.assertEqual(settings["sasl.kerberos.kinit.cmd"].value, text)
         self.assertEqual(settings["log.retention.bytes"].value, "10000000000")
+        self.assertEqual(settings["broker.rack"].value, f"zone-of-{self.pod(0).name}")
         self.assertIn("-Dtext=$(POD_NAME)$$", Path(f"/proc/{self.pod(0).process.pid}/cmdline").read_text())
 
         self.roll_out(replicas=2)

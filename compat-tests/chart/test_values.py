@@ -36,6 +36,15 @@ class Values(unittest.TestCase):
         self.assertNotEqual(cluster_id(render("--namespace", "other")), "MGZhODIzN2M0MTBmOGI4MQ")
         self.assertEqual(cluster_id(render(clusterId="5L6g3nShT-eMCtK--X86sw")), "5L6g3nShT-eMCtK--X86sw")
 
+    def test_the_rack_comes_from_a_label_of_the_pod(self) -> None:
+        def sources(**values: object) -> list[str]:
+            variables = pod(**values)["containers"][0]["env"]
+            return [each["valueFrom"]["fieldRef"]["fieldPath"] for each in variables if each["name"] == "POD_RACK"]
+
+        self.assertEqual(sources(), ["metadata.labels['topology.kubernetes.io/zone']"])
+        self.assertEqual(sources(rackLabel="example.org/rack"), ["metadata.labels['example.org/rack']"])
+        self.assertEqual(sources(rackLabel=""), [])
+
     def test_more_nodes_have_the_same_pods(self) -> None:
         values = {"tls": {"enabled": True, "existingSecret": "mine"}, "auth": {"users": {"admin": "a"}}, "external": {"enabled": True}}
         three, four = (render(replicas=count, **values)["StatefulSet/ottla"]["spec"]["template"] for count in (3, 4))

@@ -134,6 +134,8 @@ fullnameOverride: ""
 clusterDomain: cluster.local
 # "preferred" spreads the nodes over machines where it can. With "required", no two share a machine.
 antiAffinity: preferred
+# The label of a pod whose value becomes its broker.rack. Kubernetes can copy this label from the machine. "" for no racks.
+rackLabel: topology.kubernetes.io/zone
 
 # The pause between restarts: a pod is not ready before it has run for so long. It has a new IP address, and Java clients
 # keep the old one for 30 s.

@@ -127,6 +127,10 @@ resources:
 {{- define "ottla.env" -}}
 - name: POD_NAME
   valueFrom: {fieldRef: {fieldPath: metadata.name}}
+{{- with .Values.rackLabel }}
+- name: POD_RACK
+  valueFrom: {fieldRef: {fieldPath: "metadata.labels['{{ . }}']"}}
+{{- end }}
 - name: NODES_DOMAIN
   value: {{ include "ottla.nodesDomain" . }}
 - name: PROTOCOL
