@@ -1,7 +1,6 @@
 package io.ottla.controller.access;
 
 import java.math.BigInteger;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -59,9 +58,8 @@ public record AddressRange(int addressBits, int prefixLength, BigInteger prefix)
                 : Optional.empty();
     }
 
-    /** Returns the range that has only this address. */
-    public static AddressRange of(InetAddress address) {
-        byte[] bytes = address.getAddress();
+    /** Returns the range that has only this address, of 4 or 16 bytes. */
+    public static AddressRange of(byte[] bytes) {
         int bits = bytes.length * Byte.SIZE;
         return new AddressRange(bits, bits, new BigInteger(1, bytes));
     }

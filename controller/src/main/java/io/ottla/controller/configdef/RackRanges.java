@@ -1,7 +1,6 @@
 package io.ottla.controller.configdef;
 
 import io.ottla.controller.access.AddressRange;
-import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -74,8 +73,8 @@ public final class RackRanges {
         return racks.isEmpty();
     }
 
-    /** Returns empty if no range contains the address. */
-    public Optional<String> rackOf(InetAddress address) {
+    /** Returns empty if no range contains the address, which has 4 or 16 bytes. */
+    public Optional<String> rackOf(byte[] address) {
         AddressRange own = AddressRange.of(address);
         return prefixLengths.stream()
                 .filter(length -> length <= own.addressBits())

@@ -33,7 +33,7 @@ class RackRangesTest {
         RackRanges ranges =
                 RackRanges.parse("10.0.0.0/8:wide, 10.1.0.7/32:host,10.1.0.0/16 : a,::/0:six,fd00:1::/48:eu:1/b,");
 
-        assertThat(ranges.rackOf(InetAddress.getByName(address))).isEqualTo(Optional.ofNullable(rack));
+        assertThat(ranges.rackOf(InetAddress.getByName(address).getAddress())).isEqualTo(Optional.ofNullable(rack));
     }
 
     @ParameterizedTest

@@ -77,7 +77,8 @@ public final class Zones {
         KnownRack known = connection.attachments().get(KnownRack.class, KnownRack::new);
         if (!known.rangesText.equals(current.text())) {
             known.rangesText = current.text();
-            known.rack = current.ranges().rackOf(connection.remote().getAddress());
+            known.rack =
+                    current.ranges().rackOf(connection.remote().getAddress().getAddress());
         }
         return known.rack;
     }
