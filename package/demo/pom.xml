@@ -9,7 +9,7 @@
   </parent>
   <artifactId>ottla-demo</artifactId>
   <name>Ottla :: demo</name>
-  <description>The demo 'bin/ottla demo', which sends cricket matches through a broker.</description>
+  <description>The demo 'bin/ottla demo', which runs sample applications on a broker.</description>
 
   <properties>
     <module.name>ottla.demo</module.name>
@@ -20,6 +20,18 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
+    </dependency>
+    <!-- For the surge demo. Its stores are in memory, so it needs no RocksDB. Jackson comes from Kafka's tools. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-streams</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
@@ -80,6 +92,18 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${distribution}/demo</outputDirectory>
+            </configuration>
+          </execution>
+          <!-- The packages leave this folder out. -->
+          <execution>
+            <id>collect-streams</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>kafka-streams</includeArtifactIds>
+              <outputDirectory>${distribution}/demo/streams</outputDirectory>
             </configuration>
           </execution>
           <execution>

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * @param ballsASecond the pace, or 0 for no pauses
  * @param sessionTimeoutMs the time after which a group notices that a member was killed
  * @param keep whether topics and groups stay after the demo
- * @param queue whether the demo of share groups runs, instead of the cricket
+ * @param kind the demo that runs
  */
 record DemoOptions(
         Optional<String> bootstrap,
@@ -27,7 +27,13 @@ record DemoOptions(
         String prefix,
         int sessionTimeoutMs,
         boolean keep,
-        boolean queue) {
+        Kind kind) {
+
+    enum Kind {
+        CRICKET,
+        QUEUE,
+        SURGE
+    }
 
     /** The matches to play. */
     record Afternoon(int matches, int overs, long seed) {}
@@ -40,12 +46,14 @@ record DemoOptions(
 
           --queue                       another demo: competing workers pay, pack and send orders, with retries and a
                                         dead letter. It takes only the options for the broker, --prefix and --keep
+          --surge                       a third demo: Kafka Streams computes the prices of rides exactly once, on three
+                                        nodes of which one is killed. It takes only --seed
           --bootstrap-server HOST:PORT  the broker; by default, the demo starts one. --bootstrap is the same
           --profile NAME                the broker of this profile, which must have neither TLS nor a login
           --matches N                   the number of simultaneous matches, 1 to 4 (4)
           --overs N                     overs of an innings (5)
           --balls-a-second N            the pace, or 0 for no pauses (30)
-          --seed N                      the seed for the matches (1)
+          --seed N                      the seed for the matches or the drivers (1)
           --prefix TEXT                 a prefix for the names of topics and groups (none)
           --session-timeout-ms N        when a group notices a killed consumer (6000, or 3000 on the demo's own broker)
           --keep                        keep the topics and groups on a given broker
@@ -70,7 +78,7 @@ record DemoOptions(
                 parser.prefix,
                 parser.sessionTimeoutMs == 0 ? usual : parser.sessionTimeoutMs,
                 parser.keep,
-                parser.queue);
+                parser.kind);
     }
 
     private static final class Parser {
@@ -83,6 +91,8 @@ record DemoOptions(
         private static final Set<String> OF_QUEUE =
                 Set.of("--queue", "--bootstrap-server", "--bootstrap", "--prefix", "--keep");
 
+        private static final Set<String> OF_SURGE = Set.of("--surge", "--seed");
+
         private final Deque<String> left;
         private String bootstrap;
         private int matches = 4;
@@ -92,7 +102,7 @@ record DemoOptions(
         private String prefix = "";
         private int sessionTimeoutMs;
         private boolean keep;
-        private boolean queue;
+        private Kind kind = Kind.CRICKET;
 
         Parser(List<String> arguments) {
             left = new ArrayDeque<>(arguments);
@@ -112,13 +122,24 @@ record DemoOptions(
                     case "--prefix" -> prefix = value(option);
                     case "--session-timeout-ms" -> sessionTimeoutMs = number(option, 1_000, SESSION_MAX_MS);
                     case "--keep" -> keep = true;
-                    case "--queue" -> queue = true;
+                    case "--queue" -> kind = Kind.QUEUE;
+                    case "--surge" -> kind = Kind.SURGE;
                     default -> throw new IllegalArgumentException("there is no option " + option + suggestion(option));
                 }
             }
-            given.removeAll(OF_QUEUE);
-            if (queue && !given.isEmpty()) {
-                throw new IllegalArgumentException(given.getFirst() + " is for the cricket, and not for --queue");
+            if (given.contains("--surge")) {
+                allowOnly(
+                        OF_SURGE, given, " does not go with --surge, which starts its own nodes and takes only --seed");
+            } else if (given.contains("--queue")) {
+                allowOnly(OF_QUEUE, given, " is for the cricket, and not for --queue");
+            }
+        }
+
+        private static void allowOnly(Set<String> allowed, List<String> given, String refusal) {
+            for (String option : given) {
+                if (!allowed.contains(option)) {
+                    throw new IllegalArgumentException(option + refusal);
+                }
             }
         }
 

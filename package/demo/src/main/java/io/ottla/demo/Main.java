@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * The main class of {@code ottla demo}, which sends cricket matches or orders through a broker. The launcher sets
+ * The main class of {@code ottla demo}, which sends cricket matches, orders or positions through a broker. The launcher sets
  * two system properties: its own path ({@code ottla.launcher}), and whether the output is a terminal ({@code
  * ottla.demo.live}).
  */
@@ -78,6 +78,9 @@ public final class Main {
                     "cannot start a broker without bin/ottla; give the address of one by --bootstrap-server HOST:PORT",
                     WRONG_USE);
         }
+        if (options.kind() == DemoOptions.Kind.SURGE) {
+            return SurgeShow.play(Path.of(launcher), options.afternoon().seed(), System.out) ? OK : FAILED;
+        }
         try (OwnBroker broker = OwnBroker.start(Path.of(launcher))) {
             System.out.println("a broker for this demo runs at " + broker.bootstrap());
             return show(options, broker.bootstrap()).play() ? OK : FAILED;
@@ -102,6 +105,8 @@ public final class Main {
 
     private static Show show(DemoOptions options, String bootstrap) {
         var settings = new ClientSettings(bootstrap, new Names(options.prefix()), options.sessionTimeoutMs());
-        return options.queue() ? new QueueShow(settings, System.out) : new CricketShow(options, settings);
+        return options.kind() == DemoOptions.Kind.QUEUE
+                ? new QueueShow(settings, System.out)
+                : new CricketShow(options, settings);
     }
 }

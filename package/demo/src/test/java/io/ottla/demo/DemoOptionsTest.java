@@ -51,6 +51,15 @@ class DemoOptionsTest {
     }
 
     @Test
+    void theSurgeDemoTakesNoBrokerSinceItKillsANode() {
+        assertThat(DemoOptions.parse(List.of("--seed", "7", "--surge")).kind()).isEqualTo(DemoOptions.Kind.SURGE);
+        assertThatThrownBy(() -> DemoOptions.parse(List.of("--bootstrap-server", "a:1", "--surge")))
+                .hasMessageStartingWith("--bootstrap-server does not go with --surge");
+        assertThatThrownBy(() -> DemoOptions.parse(List.of("--surge", "--queue")))
+                .hasMessageStartingWith("--queue does not go with --surge");
+    }
+
+    @Test
     void wrongOptionsAreExplained() {
         assertThatThrownBy(() -> DemoOptions.parse(List.of("--overs", "2", "--queue")))
                 .hasMessage("--overs is for the cricket, and not for --queue");
