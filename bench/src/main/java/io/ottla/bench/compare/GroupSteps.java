@@ -6,8 +6,8 @@ import io.ottla.bench.queues.Backlog;
 import java.util.Map;
 
 /**
- * Benchmark steps with consumer groups and share groups. Their CPU time leaves out the JIT compilers. {@code bench/groups}
- * and {@code bench/queues} measure more.
+ * Benchmark steps with consumer groups and share groups. Their CPU time leaves out the JIT compilers. {@code bench/queues}
+ * measures more.
  */
 final class GroupSteps {
     private GroupSteps() {}
