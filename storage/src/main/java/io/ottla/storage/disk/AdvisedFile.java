@@ -17,16 +17,6 @@ public interface AdvisedFile {
     /** See {@link PageCache#wroteHistory}. */
     default void wroteHistory(long from, long to) {}
 
-    /**
-     * Evicts the clean pages of a range. Does nothing where {@link PageCache#lacks} could not tell afterwards, since a
-     * reader would then wait for the disk unawares. May wait for the disk.
-     *
-     * @return false if the kernel got no advice
-     */
-    default boolean evict(long from, long to) {
-        return false;
-    }
-
     /** Gives up the descriptor, and never waits for a running call. Each later call opens the file for itself. */
     default void close() {}
 }

@@ -126,15 +126,6 @@ final class LinuxPageCache implements PageCache {
             }
         }
 
-        /** Linux keeps a large page that reaches beyond the range. So each call covers the start of its chunk again. */
-        @Override
-        public boolean evict(long from, long to) {
-            long start = startOfChunk(from);
-            return from < to
-                    && volumes.tellsAbout(file, to - 1)
-                    && descriptor.use(open -> PageAdvice.evict(open, start, to - start));
-        }
-
         @Override
         public void close() {
             descriptor.close();

@@ -75,14 +75,10 @@ final class PageAdvice {
     }
 
     /** Evicts the clean pages of a range. Dirty ones stay. */
-    static void evict(int descriptor, long position, long bytes) {
-        call(LINKED.orElseThrow().fadvise, descriptor, position, bytes, POSIX_FADV_DONTNEED);
-    }
-
     static void evict(Path file, long position, long bytes) {
         int descriptor = open(file);
         if (descriptor >= 0) {
-            evict(descriptor, position, bytes);
+            call(LINKED.orElseThrow().fadvise, descriptor, position, bytes, POSIX_FADV_DONTNEED);
             close(descriptor);
         }
     }

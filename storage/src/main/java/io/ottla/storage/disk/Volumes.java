@@ -42,12 +42,7 @@ final class Volumes {
 
     /** Like {@link PageCache#lacks}, and false on a volume where the question is slow or its answer is wrong. */
     boolean lacks(Path file, long from, long to) {
-        return tellsAbout(file, to - 1) && kernel.lacks(file, from, to);
-    }
-
-    /** True if the file's volume gives quick and right answers. The first call reads the byte at {@code position}. */
-    boolean tellsAbout(Path file, long position) {
-        return isOf(WITH_QUICK_ANSWERS::contains, file) && showsPages(file, position);
+        return isOf(WITH_QUICK_ANSWERS::contains, file) && showsPages(file, to - 1) && kernel.lacks(file, from, to);
     }
 
     boolean isOnOverlay(Path file) {

@@ -37,9 +37,4 @@ public record WrittenRange(AdvisedFile file, long from, long to) {
     public void wroteHistory() {
         file.wroteHistory(from, to);
     }
-
-    /** See {@link AdvisedFile#evict}. */
-    public boolean evict() {
-        return file.evict(from, to);
-    }
 }

@@ -116,47 +116,18 @@ class LinuxPageCacheTest {
     }
 
     @Test
-    void anEvictionLeavesTheLaterPages() {
-        AdvisedFile segment = pages.advised(file);
-
-        assertThat(segment.evict(CHUNK + CHUNK / 2, 2 * CHUNK)).isTrue();
-        segment.close();
-
-        assertThat(pages.lacks(file, 2 * CHUNK - 1, 2 * CHUNK)).isTrue();
-        assertThat(pages.lacks(file, 2 * CHUNK, 4 * CHUNK)).isFalse();
-    }
-
-    @Test
-    void nothingIsEvictedFromAVolumeWhoseReadersWouldNotNotice() {
-        PageCache ofNfs = new LinuxPageCache(() -> CHUNK, () -> nowMs, new LinuxPageCache.ThisKernel() {
-            @Override
-            public String typeOf(Path folder) {
-                return "nfs4";
-            }
-        });
-        AdvisedFile segment = ofNfs.advised(file);
-
-        assertThat(segment.evict(0, 4 * CHUNK)).isFalse();
-        segment.close();
-
-        assertThat(pages.lacks(file, 0, 4 * CHUNK)).isFalse();
-    }
-
-    @Test
     void repeatedAdviceSharesOneDescriptorUntilTheFileIsClosed() throws IOException {
         assumeTrue(!Files.getFileStore(file).type().equals(Volumes.OVERLAY));
         AdvisedFile segment = pages.advised(file);
 
         segment.startWriteback(0, CHUNK);
         segment.startWriteback(CHUNK, 2 * CHUNK);
-        segment.evict(0, CHUNK);
         assertThat(descriptors()).isEqualTo(1);
 
         segment.close();
         assertThat(descriptors()).isZero();
-        segment.evict(CHUNK, 2 * CHUNK);
+        segment.startWriteback(2 * CHUNK, 3 * CHUNK);
         assertThat(descriptors()).isZero();
-        assertThat(pages.lacks(file, CHUNK, 2 * CHUNK)).isTrue();
     }
 
     private long descriptors() throws IOException {

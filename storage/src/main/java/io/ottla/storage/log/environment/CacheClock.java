@@ -9,9 +9,6 @@ public final class CacheClock {
     private final long ageBytes;
     private long passedBytes;
 
-    /** The room that evictions have made, and that later bytes have not filled yet. */
-    private long freedBytes;
-
     /** @param cachedBytes how much recent data the kernel probably keeps in memory */
     CacheClock(long cachedBytes) {
         this.ageBytes = Math.max(1, cachedBytes / 2);
@@ -19,14 +16,7 @@ public final class CacheClock {
 
     /** Counts bytes that were written, or read from disk. */
     public void passed(long bytes) {
-        long refilled = Math.min(bytes, freedBytes);
-        freedBytes -= refilled;
-        passedBytes += bytes - refilled;
-    }
-
-    /** Counts bytes that the broker has evicted itself. As many new bytes displace nothing. */
-    public void evicted(long bytes) {
-        freedBytes = Math.min(freedBytes + bytes, cachedBytes());
+        passedBytes += bytes;
     }
 
     /** The part of the page cache that the logs of this thread probably have. */

@@ -212,11 +212,6 @@ public final class PartitionLog {
         return coldReads;
     }
 
-    /** See {@link LogState#hasReaders}. */
-    public boolean hasReaders() {
-        return log.hasReaders();
-    }
-
     // Offsets.
 
     /** The first offset that may be read. */

@@ -29,9 +29,6 @@ import java.util.Set;
  * Belongs to the log's thread.
  */
 public final class LogState {
-    /** About five minutes, which is the default of {@code max.poll.interval.ms}. */
-    private static final int READER_MOMENTS = 300;
-
     public static final long TIERED_OFFSET_UNKNOWN = -1;
     public static final long NOTHING_HELD = Long.MAX_VALUE;
 
@@ -81,9 +78,6 @@ public final class LogState {
 
     /** True if a reader has got records since the last write. It probably reads along. */
     private boolean wasRead;
-
-    /** The {@link LogEnvironment#moment} in which a reader last got records. */
-    private long readMoment = Long.MIN_VALUE;
 
     /** Null unless the last write was copied for readers. */
     private LastWrites.Write lastWrite;
@@ -374,13 +368,6 @@ public final class LogState {
 
     public void noteRead() {
         wasRead = true;
-        readMoment = environment.moment();
-    }
-
-    /** True if a reader has got records lately, or the cleaner will read them. */
-    public boolean hasReaders() {
-        return readMoment >= environment.moment() - READER_MOMENTS
-                || config.cleanup().compacts();
     }
 
     public void keepLastWrite(LogSegment segment, LastWrites.Copy copy) {

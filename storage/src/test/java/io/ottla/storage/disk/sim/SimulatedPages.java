@@ -4,18 +4,14 @@ import io.ottla.storage.disk.AdvisedFile;
 import io.ottla.storage.disk.PageCache;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** A page cache that holds everything but the files that a test has evicted. Any read brings a whole file back. */
 public final class SimulatedPages implements PageCache {
     private final Set<Path> evicted = new HashSet<>();
     private final Set<Path> loaded = new HashSet<>();
-    private final Map<Path, Long> evictedUpTo = new HashMap<>();
-    private boolean isOpaque;
     private int questions;
     private long readHistoryBytes;
     private long writtenHistoryBytes;
@@ -23,11 +19,6 @@ public final class SimulatedPages implements PageCache {
 
     public void evict(Path file) {
         evicted.add(file);
-    }
-
-    /** Imitates a file system such as NFS, where the broker neither asks about pages nor evicts any. */
-    public void becomeOpaque() {
-        isOpaque = true;
     }
 
     void noteRead(Path file) {
@@ -63,26 +54,12 @@ public final class SimulatedPages implements PageCache {
             public void wroteHistory(long from, long to) {
                 writtenHistoryBytes += (to / CHUNK_BYTES - from / CHUNK_BYTES) * CHUNK_BYTES;
             }
-
-            @Override
-            public boolean evict(long from, long to) {
-                if (!isOpaque) {
-                    evictedUpTo.merge(file, to, Math::max);
-                    SimulatedPages.this.evict(file);
-                }
-                return !isOpaque;
-            }
         };
-    }
-
-    /** The end of the last range of each file that the broker has evicted itself. */
-    public Map<Path, Long> evictedUpTo() {
-        return Map.copyOf(evictedUpTo);
     }
 
     @Override
     public boolean canTell() {
-        return !isOpaque;
+        return true;
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.Queue;
  * Has the kernel write back what a shard's logs append. Dirty pages would otherwise pile up until the kernel blocks all
  * writers, or a roll's fsync takes the disk for seconds. Owned by the shard.
  *
- * <p>Fresh records go to a {@link SteadyWriteback}, and a follower's also to {@link UnreadPages}. What a replica copies while it is out of sync is history: each chunk
+ * <p>Fresh records go to a {@link SteadyWriteback}. What a replica copies while it is out of sync is history: each chunk
  * is written back at once, and the copy is slowed if the disk lags behind.
  */
 final class WriteBehind implements LogEnvironment.Writebacks {
@@ -28,7 +28,6 @@ final class WriteBehind implements LogEnvironment.Writebacks {
     private final Map<Path, Backlog> backlogs = new HashMap<>();
 
     private final Map<Path, SteadyWriteback> fresh = new HashMap<>();
-    private final Map<Path, UnreadPages> unread = new HashMap<>();
     private boolean isStopped;
 
     private static final class Backlog {
@@ -51,10 +50,6 @@ final class WriteBehind implements LogEnvironment.Writebacks {
         Path dir = FolderPaces.dirOf(partition);
         if (partition.leadership().inSync()) {
             fresh.computeIfAbsent(dir, this::newSteadyWriteback).add(range);
-            if (isUnread(name)) {
-                long steadyMs = table.environment().jobs().requests().steadyMs();
-                unread.computeIfAbsent(dir, this::newUnreadPages).add(name, range, steadyMs);
-            }
         } else if (PageCache.completesChunk(range.from(), range.to())) {
             addHistory(partition, dir, range);
         }
@@ -63,23 +58,6 @@ final class WriteBehind implements LogEnvironment.Writebacks {
     private SteadyWriteback newSteadyWriteback(Path dir) {
         return new SteadyWriteback(
                 table.environment().dirtyBytesMax(), table.shard(), table.disk().forHistory(dir));
-    }
-
-    private UnreadPages newUnreadPages(Path dir) {
-        return new UnreadPages(
-                table.environment().cacheClock(),
-                this::isUnread,
-                table.shard(),
-                table.disk().forHistory(dir));
-    }
-
-    /** True for a follower without readers. False without a leader, since this broker may be the next one. */
-    private boolean isUnread(TopicPartition name) {
-        Partition partition = table.online(name);
-        return partition != null
-                && partition.leadership().leaderId() >= 0
-                && !partition.leadership().leads()
-                && !partition.log().hasReaders();
     }
 
     private long cachedBytes() {

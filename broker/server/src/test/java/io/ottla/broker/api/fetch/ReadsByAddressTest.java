@@ -182,16 +182,13 @@ class ReadsByAddressTest {
     }
 
     @Test
-    void aFollowerThatServesAConsumerKeepsItsPagesAndAsksForCommits() {
+    void aFollowerThatServesAConsumerAsksForCommits() {
         followWithTheClientInThisRack();
         assertThat(broker.partition("orders", 0).hasServedConsumersAsFollower()).isFalse();
-        broker.advance(400_000);
-        assertThat(broker.partition("orders", 0).log().hasReaders()).isFalse();
 
         assertServed(fetch(at(0)));
 
         assertThat(broker.partition("orders", 0).hasServedConsumersAsFollower()).isTrue();
-        assertThat(broker.partition("orders", 0).log().hasReaders()).isTrue();
     }
 
     @Test
