@@ -2,11 +2,13 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.listing.AccessListing;
+import io.ottla.broker.cli.listing.Grantee;
 import io.ottla.broker.cli.manage.AclChanges;
 import io.ottla.broker.cli.manage.Right;
 import io.ottla.broker.observe.console.access.AclJson;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.controller.access.Acl;
+import io.ottla.controller.access.UserGroups;
 import io.ottla.option.Arguments;
 import io.ottla.option.Option;
 import io.ottla.option.Usage;
@@ -20,8 +22,8 @@ import java.util.stream.Stream;
 
 /** The commands {@code ottla acls list}, {@code grant} and {@code revoke}. */
 final class AclsProgram extends ShortForm {
-    private static final Option<List<String>> USER =
-            Option.words("USER", "A name such as alice, or CN=alice for a certificate.");
+    private static final Option<List<String>> USER = Option.words(
+            "USER", "A name such as alice, CN=alice for a certificate, or Group:payments for a group in OAuth tokens.");
     private static final Option<Boolean> ALL = Option.flag("--all", "All ACLs that allow this user something.");
     private static final String PATTERNS = "A name that ends with * is a prefix, and '*' alone stands for all names or"
             + " all users. Each option may be given many times.";
@@ -34,7 +36,7 @@ final class AclsProgram extends ShortForm {
     Usage usage(String name) {
         var rights = Stream.of(Right.values()).map(AclsProgram::optionOf).toList();
         Usage list = step("Lists all ACLs, or those that apply to a user.")
-                .with(Option.words("[USER]", "A name such as alice."));
+                .with(Option.words("[USER]", "A name such as alice, or Group:payments."));
         Usage grant = step(
                         "Grants rights to a user.",
                         "Example: ottla acls grant alice --read orders --group 'billing-*'",
@@ -72,11 +74,11 @@ final class AclsProgram extends ShortForm {
     @Override
     int execute(Arguments parsed) throws IOException, InterruptedException {
         if (parsed.step().equals("list")) {
-            return list(parsed, parsed.words().isEmpty() ? Optional.empty() : Optional.of(user(parsed)));
+            return list(parsed, parsed.words().isEmpty() ? Optional.empty() : Optional.of(grantee(parsed)));
         }
-        String user = user(parsed);
+        Grantee grantee = grantee(parsed);
         List<Acl> acls = Stream.of(Right.values())
-                .flatMap(right -> parsed.all(optionOf(right)).stream().map(pattern -> right.aclFor(user, pattern)))
+                .flatMap(right -> parsed.all(optionOf(right)).stream().map(pattern -> right.aclFor(grantee, pattern)))
                 .distinct()
                 .toList();
         boolean revokesAll = parsed.has(ALL);
@@ -85,7 +87,7 @@ final class AclsProgram extends ShortForm {
                     revokesAll ? ALL + " does not go with single rights" : "name a right, such as --read orders");
         }
         return change(parsed, (client, outcome) -> {
-            AclChanges changes = new AclChanges(client, ClientClock.REAL, outcome, user);
+            AclChanges changes = new AclChanges(client, ClientClock.REAL, outcome, grantee);
             if (parsed.step().equals("grant")) {
                 changes.grant(acls);
             } else if (revokesAll) {
@@ -96,10 +98,24 @@ final class AclsProgram extends ShortForm {
         });
     }
 
-    private int list(Arguments parsed, Optional<String> user) throws IOException {
+    /** Reads {@code alice}, {@code User:alice} or {@code Group:payments}. */
+    private static Grantee grantee(Arguments parsed) {
+        String user = user(parsed);
+        String typed = parsed.words().getFirst();
+        if (!typed.regionMatches(true, 0, UserGroups.PREFIX, 0, UserGroups.PREFIX.length())) {
+            return Grantee.user(user);
+        }
+        String group = typed.substring(UserGroups.PREFIX.length());
+        if (group.isBlank() || group.equals(Acl.WILDCARD)) {
+            throw parsed.wrongUse("name one group, as in Group:payments, or give '*' for all users");
+        }
+        return Grantee.group(group);
+    }
+
+    private int list(Arguments parsed, Optional<Grantee> grantee) throws IOException {
         try (CommandClient client = connect(parsed)) {
             List<Acl> acls = AccessListing.acls(client).stream()
-                    .filter(acl -> user.isEmpty() || AccessListing.concerns(acl, user.get()))
+                    .filter(acl -> grantee.isEmpty() || grantee.get().isSubjectTo(acl))
                     .toList();
             output.table(AccessListing.tableOfAcls(acls));
             output.json(() -> new JsonObject().put("acls", acls, AclJson::of));

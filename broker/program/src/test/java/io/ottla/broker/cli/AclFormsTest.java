@@ -40,7 +40,10 @@ class AclFormsTest {
                 .contains("the first ACL on the topic orders locks all other users out", "--force");
         assertThat(admin.run(0, "acls list ann")).doesNotContain("orders");
         assertThat(admin.run(0, "acls grant ann --read orders --force"))
-                .contains("allow User:ann to Read on the topic orders", "no right on a group", "no topic orders yet");
+                .contains(
+                        "allow User:ann to Read on the topic orders",
+                        "no right on a consumer group",
+                        "no topic orders yet");
         admin.run(0, "acls grant User:bob --write orders");
         admin.run(0, "acls revoke bob --write orders");
 
@@ -66,6 +69,29 @@ class AclFormsTest {
         assertThat(admin.run(1, "acls grant dan --read payments")).contains("has no effect", "deny User:dan");
         assertThat(admin.run(0, "acls grant dan --manage payments")).contains("limits the grant");
         assertThat(admin.run(0, "acls grant dan --write payments")).doesNotContain("deny");
+    }
+
+    @Test
+    void aGroupOfUsersHasAclsOfItsOwn() {
+        assertThat(admin.run(0, "acls grant Group:pay --write wages --force"))
+                .contains("allow Group:pay to Write on the topic wages", "ottla.oauthbearer.groups.claim.name");
+        admin.run(0, "acls grant pay --read wages");
+
+        assertThat(admin.run(0, "acls list group:pay")).contains("\nGroup:pay ").doesNotContain("User:pay");
+        assertThat(admin.run(0, "acls revoke Group:pay --all"))
+                .contains("allow Group:pay to Write")
+                .doesNotContain("User:pay");
+    }
+
+    @Test
+    void aUserWhoseNameLooksLikeAGroupNeedsItsType() {
+        assertThat(admin.run(0, "acls grant User:Group:odd --write odd --force"))
+                .contains("allow User:Group:odd");
+    }
+
+    @Test
+    void aWildcardForGroupsIsRefused() {
+        assertThat(admin.run(2, "acls grant Group:* --write all --force")).contains("'*' for all users");
     }
 
     @Test

@@ -64,11 +64,6 @@ public final class AccessListing {
                 : "cannot read the " + things + ": " + reply.reason();
     }
 
-    /** True for the user's own ACLs, and for those of all users. */
-    public static boolean concerns(Acl acl, String user) {
-        return acl.principal().equals(USER + user) || acl.principal().equals(USER + Acl.WILDCARD);
-    }
-
     /** Returns the users with a password of SCRAM, and those that only ACLs name, such as users with certificates. */
     public static List<User> users(BrokerCalls brokers) throws IOException {
         Map<String, Set<ScramMechanism>> passwords = scramUsers(brokers);

@@ -2,6 +2,7 @@ package io.ottla.broker.cli.manage;
 
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.listing.AccessListing;
+import io.ottla.broker.cli.listing.Grantee;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.ScramCredentials;
 import io.ottla.broker.peer.client.Topics;
@@ -9,6 +10,7 @@ import io.ottla.broker.provision.plan.AclRisks;
 import io.ottla.broker.provision.plan.AclWords;
 import io.ottla.broker.provision.plan.Change;
 import io.ottla.broker.provision.plan.Plan;
+import io.ottla.broker.security.sasl.SaslSettingsReader;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
@@ -21,19 +23,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Grants and revokes the rights of one user, and checks that the other ACLs do not undo the change. For one use. */
+/** Grants and revokes the rights of a user or a group, and checks that the other ACLs do not undo the change. For one use. */
 public final class AclChanges {
     private final CommandClient client;
     private final Outcome outcome;
-    private final String user;
+    private final Grantee grantee;
     private final List<Acl> present;
     private final BrokerSecurity settings;
     private final Confirmation confirmation;
 
-    public AclChanges(CommandClient client, ClientClock clock, Outcome outcome, String user) throws IOException {
+    public AclChanges(CommandClient client, ClientClock clock, Outcome outcome, Grantee grantee) throws IOException {
         this.client = client;
         this.outcome = outcome;
-        this.user = user;
+        this.grantee = grantee;
         this.present = AccessListing.acls(client);
         this.settings = BrokerSecurity.read(client);
         this.confirmation = new Confirmation(client, clock, outcome);
@@ -45,7 +47,7 @@ public final class AclChanges {
             if (present.contains(acl)) {
                 outcome.note("this ACL exists already: " + AclWords.of(acl));
             } else {
-                changes.add(new Change.AddAcl(Outcome.PLACE, user, acl));
+                changes.add(new Change.AddAcl(Outcome.PLACE, grantee.name(), acl));
             }
             for (Acl denial : bearingOn(acl, Acl.DENY, present)) {
                 if (covers(denial, acl) && denial.host().equals(Acl.WILDCARD) && hasOperationsOf(denial, acl)) {
@@ -79,15 +81,15 @@ public final class AclChanges {
     /** Leaves the denials, whose removal would give rights. */
     public void revokeAll() throws IOException, InterruptedException {
         List<Acl> grants = present.stream()
-                .filter(acl -> acl.principal().equals(Right.principalOf(user)) && acl.permissionType() == Acl.ALLOW)
+                .filter(acl -> grantee.owns(acl) && acl.permissionType() == Acl.ALLOW)
                 .toList();
         if (grants.isEmpty()) {
-            outcome.problem("no ACL grants " + user + " a right; 'ottla acls list' shows the ACLs");
+            outcome.problem("no ACL grants " + grantee.name() + " a right; 'ottla acls list' shows the ACLs");
         }
         remove(grants, List.of());
         if (outcome.isSuccess()) {
             present.stream()
-                    .filter(acl -> AccessListing.concerns(acl, user) && !grants.contains(acl))
+                    .filter(acl -> grantee.isSubjectTo(acl) && !grants.contains(acl))
                     .forEach(acl -> outcome.note("this ACL remains: " + AclWords.of(acl)));
         }
     }
@@ -96,7 +98,7 @@ public final class AclChanges {
     private void remove(List<Acl> removed, List<Acl> ended) throws IOException, InterruptedException {
         make(
                 removed.stream()
-                        .<Change>map(acl -> new Change.RemoveAcl(Outcome.PLACE, user, acl))
+                        .<Change>map(acl -> new Change.RemoveAcl(Outcome.PLACE, grantee.name(), acl))
                         .toList(),
                 "Removed the ACL: ");
         List<Acl> left = new ArrayList<>(present);
@@ -104,7 +106,7 @@ public final class AclChanges {
         for (Acl acl : ended) {
             for (Acl grant : bearingOn(acl, Acl.ALLOW, left)) {
                 if (covers(grant, acl) && hasOperationsOf(grant, acl)) {
-                    outcome.problem(user + " keeps the right by this ACL: " + AclWords.of(grant));
+                    outcome.problem(grantee.name() + " keeps the right by this ACL: " + AclWords.of(grant));
                 } else {
                     outcome.note("this ACL remains: " + AclWords.of(grant));
                 }
@@ -112,8 +114,8 @@ public final class AclChanges {
         }
         // A broker tells only the caller if it is a super user.
         if (settings.caller().filter(Standing::isSuperUser).stream()
-                .anyMatch(own -> own.asker().principal().equals(Right.principalOf(user)))) {
-            outcome.problem(user + " keeps all rights, since super.users names this user"
+                .anyMatch(own -> own.asker().principal().equals(grantee.principal()))) {
+            outcome.problem(grantee.name() + " keeps all rights, since super.users names this user"
                     + (settings.caller().orElseThrow().asker().groups().isEmpty() ? "" : " or one of its groups"));
         }
     }
@@ -156,11 +158,11 @@ public final class AclChanges {
         boolean reads = granted.stream()
                 .anyMatch(acl -> isOn(ResourceKind.TOPIC, acl) && acl.operation() == Operation.READ.code());
         boolean hasGroup = Stream.concat(granted.stream(), present.stream())
-                .anyMatch(acl -> isOn(ResourceKind.GROUP, acl)
-                        && acl.permissionType() == Acl.ALLOW
-                        && AccessListing.concerns(acl, user));
+                .anyMatch(acl ->
+                        isOn(ResourceKind.GROUP, acl) && acl.permissionType() == Acl.ALLOW && grantee.isSubjectTo(acl));
         if (reads && !hasGroup) {
-            outcome.note(user + " has no right on a group, which most consumers need; grant it by --group NAME");
+            outcome.note(grantee.name()
+                    + " has no right on a consumer group, which most consumers need; grant it by --group NAME");
         }
         List<String> topics = granted.stream()
                 .filter(acl -> isOn(ResourceKind.TOPIC, acl) && acl.patternType() == Acl.LITERAL && !isForAll(acl))
@@ -170,17 +172,28 @@ public final class AclChanges {
         Topics.named(client, topics).topics().stream()
                 .filter(topic -> topic.errorCode() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code())
                 .forEach(topic -> outcome.note("there is no topic " + topic.name() + " yet"));
+        if (present.stream().noneMatch(grantee::owns)) {
+            noteNewGrantee();
+        }
+    }
+
+    private void noteNewGrantee() throws IOException {
+        if (grantee.isGroup()) {
+            outcome.note("the ACLs of " + grantee.name() + " apply to clients whose OAuth token names this group,"
+                    + " if the brokers set " + SaslSettingsReader.GROUPS_CLAIM);
+            return;
+        }
+        String user = grantee.name();
         var known = ScramCredentials.all(client).value();
-        boolean hasAcls = present.stream().anyMatch(acl -> acl.principal().equals(Right.principalOf(user)));
-        if (!known.isEmpty() && !known.containsKey(user) && !hasAcls && !user.equals(Acl.WILDCARD)) {
+        if (!known.isEmpty() && !known.containsKey(user) && !user.equals(Acl.WILDCARD)) {
             outcome.note(user + " has no password of SCRAM; check the name, unless this user logs in another way");
         }
     }
 
-    /** The user's ACLs that have the operation of {@code acl}, for some of its resources. */
+    /** The grantee's ACLs that have the operation of {@code acl}, for some of its resources. */
     private List<Acl> bearingOn(Acl acl, byte permission, List<Acl> all) {
         return all.stream()
-                .filter(other -> other.permissionType() == permission && AccessListing.concerns(other, user))
+                .filter(other -> other.permissionType() == permission && grantee.isSubjectTo(other))
                 .filter(other -> covers(other, acl) || covers(acl, other))
                 .filter(other -> hasOperationsOf(other, acl) || hasOperationsOf(acl, other))
                 .toList();

@@ -1,5 +1,6 @@
 package io.ottla.broker.cli.manage;
 
+import io.ottla.broker.cli.listing.Grantee;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.provision.plan.AclWords;
 import io.ottla.broker.provision.plan.Declared;
@@ -36,7 +37,7 @@ public enum Right {
      * @param pattern a name such as {@code orders}, a prefix such as {@code shop.*}, or {@code *} for all names
      * @throws SettingsException if the pattern can match nothing
      */
-    public Acl aclFor(String user, String pattern) {
+    public Acl aclFor(Grantee grantee, String pattern) {
         boolean isAll = pattern.equals(Acl.WILDCARD);
         boolean isPrefix = !isAll && pattern.endsWith(Acl.WILDCARD);
         String name = isPrefix ? pattern.substring(0, pattern.length() - 1) : pattern;
@@ -48,6 +49,6 @@ public enum Right {
                     + "'; give a name such as orders, a prefix such as 'shop-*', or '*' for all topics");
         }
         byte type = isPrefix ? Acl.PREFIXED : Acl.LITERAL;
-        return new Acl(kind.code(), name, type, principalOf(user), Acl.WILDCARD, operation.code(), Acl.ALLOW);
+        return new Acl(kind.code(), name, type, grantee.principal(), Acl.WILDCARD, operation.code(), Acl.ALLOW);
     }
 }
