@@ -36,6 +36,8 @@ public final class ClientSettings {
             flag("--help", "Prints this help.").orShort("-h"));
 
     private static final String SERVERS_KEY = "bootstrap.servers";
+    private static final String TOKEN_URL_KEY = "sasl.oauthbearer.token.endpoint.url";
+    private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
     private static final int FILE_BYTES_MAX = 1 << 20;
 
     private ClientSettings() {}
@@ -47,8 +49,7 @@ public final class ClientSettings {
     }
 
     public static Map<String, Object> of(Options options) {
-        Map<String, Object> settings =
-                options.value(FILE).map(ClientSettings::read).orElseGet(HashMap::new);
+        Map<String, Object> settings = inFile(options);
         if (settings.containsKey("sasl.username")
                 && !settings.containsKey("sasl.jaas.config")
                 && System.getProperty("java.security.auth.login.config") == null) {
@@ -62,6 +63,20 @@ public final class ClientSettings {
         settings.putIfAbsent("enable.metrics.push", "false");
         // The file may be an application's. Its interceptors could change records, and are rarely on the class path.
         settings.remove("interceptor.classes");
+        return settings;
+    }
+
+    /**
+     * Returns the settings of {@value #FILE}, and lets Kafka's client fetch its token from the URL in these settings.
+     * Kafka's client refuses each URL that {@value #ALLOWED_URLS} does not list, while Ottla's other commands follow
+     * that system property only if the user has set it.
+     */
+    public static Map<String, Object> inFile(Options options) {
+        Map<String, Object> settings =
+                options.value(FILE).map(ClientSettings::read).orElseGet(HashMap::new);
+        if (settings.get(TOKEN_URL_KEY) instanceof String url && System.getProperty(ALLOWED_URLS) == null) {
+            System.setProperty(ALLOWED_URLS, url.strip());
+        }
         return settings;
     }
 

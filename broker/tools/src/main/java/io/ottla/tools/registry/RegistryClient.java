@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 
 /** Asks a registry with Confluent's API. It follows no redirect, which could lead a login to another host. */
@@ -126,6 +128,7 @@ public final class RegistryClient {
 
     private Answer send(String path, Optional<String> json, int rounds) {
         Map<URI, String> failures = new LinkedHashMap<>();
+        boolean mayNeedTls = false;
         for (int attempt = 0; attempt < rounds * servers.size(); attempt++) {
             if (attempt > 0 && attempt % servers.size() == 0) {
                 LockSupport.parkNanos(pause.toNanos());
@@ -135,15 +138,27 @@ public final class RegistryClient {
                 return ask(server, path, json);
             } catch (IOException failure) {
                 failures.put(server, server + " (" + reasonOf(failure) + ")");
+                mayNeedTls |= pointsToTls(failure);
                 Collections.rotate(servers, -1);
             }
         }
         String places = String.join(", ", failures.values());
-        throw new RegistryException(
-                isFound
-                        ? "the schema registry fails at " + places
-                        : "no schema registry responds at " + places
-                                + ". Start Ottla with --schemas, or name another registry by --schema-registry URL");
+        if (isFound) {
+            throw new RegistryException("the schema registry fails at " + places);
+        }
+        throw new RegistryException("no schema registry responds at " + places + ". "
+                + (mayNeedTls
+                        ? "Check whether the server uses TLS. If so, its URL begins with https://, and the file of"
+                                + " --command-config needs ssl.truststore.location, and ssl.keystore.location if the"
+                                + " server wants a certificate"
+                        : "Start Ottla with --schemas, or name another registry by --schema-registry URL"));
+    }
+
+    /** True for a failed handshake, and for a server that accepts a connection and closes it without a response. */
+    private static boolean pointsToTls(IOException failure) {
+        return failure instanceof SSLException
+                || (failure instanceof SocketException
+                        && String.valueOf(failure.getMessage()).matches("Unexpected end of file.*|Connection reset.*"));
     }
 
     private static String reasonOf(IOException failure) {

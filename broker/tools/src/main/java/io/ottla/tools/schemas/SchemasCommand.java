@@ -14,8 +14,6 @@ import io.ottla.tools.command.Program;
 import io.ottla.tools.command.WrongUseException;
 import io.ottla.tools.registry.RegistryClient;
 import io.ottla.tools.registry.Subjects;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -125,13 +123,7 @@ public final class SchemasCommand {
 
     private static Properties settingsOf(Options options) {
         Properties settings = new Properties();
-        options.value("--command-config").ifPresent(file -> {
-            try (InputStream in = Files.newInputStream(Path.of(file))) {
-                settings.load(in);
-            } catch (IOException | IllegalArgumentException unreadable) {
-                throw new WrongUseException("cannot read the settings in " + file);
-            }
-        });
+        settings.putAll(ClientSettings.inFile(options));
         settings.put("bootstrap.servers", options.value("--bootstrap-server").orElse("localhost:9092"));
         return settings;
     }

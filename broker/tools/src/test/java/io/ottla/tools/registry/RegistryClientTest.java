@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
@@ -13,6 +15,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the requests to a registry that fails, redirects or wants a login. */
 @Timeout(120)
@@ -60,6 +64,30 @@ class RegistryClientTest {
         String claims = registry.logins().getLast().replaceFirst("Bearer [^.]+[.](.+)[.]", "$1");
         assertThat(Base64.getUrlDecoder().decode(claims)).asString().contains("\"sub\":\"ann\"");
         assertThat(other.logins()).containsExactly("none");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http", "https"})
+    void aServerThatClosesEachConnectionGetsAdviceOnTls(String scheme) throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            Thread.startVirtualThread(() -> closeEachConnection(server));
+            RegistryClient client = FakeRegistry.client(scheme + "://127.0.0.1:" + server.getLocalPort(), Map.of());
+
+            assertThatThrownBy(client::check)
+                    .hasMessageContaining("ssl.truststore.location")
+                    .hasMessageNotContaining("--schemas");
+        }
+    }
+
+    private static void closeEachConnection(ServerSocket server) {
+        while (!server.isClosed()) {
+            try (Socket connection = server.accept()) {
+                connection.shutdownOutput();
+                connection.getInputStream().transferTo(OutputStream.nullOutputStream());
+            } catch (IOException ended) {
+                // The client has reset its connection, or the test is over.
+            }
+        }
     }
 
     @Test
