@@ -42,6 +42,9 @@ public final class DynamicBrokerCheck {
             "ottla\\.((?!client\\.rack\\.ranges$|balance\\.|mirror\\.[^.]+\\.(topics|groups|acls|throttle|cluster\\.id)$).+"
                     + "|balance\\.bytes\\.per\\.second)");
 
+    /** Matches misspellings of {@link RackRanges#KEY}, the only own key of brokers that is about racks or ranges. */
+    private static final Pattern LIKE_RACK_RANGES = Pattern.compile("ottla\\.(.*\\.)?(racks?|ranges?)(\\..*)?");
+
     private DynamicBrokerCheck() {}
 
     /**
@@ -105,7 +108,11 @@ public final class DynamicBrokerCheck {
         after.forEach((name, value) -> {
             if ((LOGIN_KEY.matcher(name).matches() || OWN_SETTING.matcher(name).matches())
                     && !value.equals(current.given().get(name))) {
-                throw onlyAtRestart(name);
+                throw LIKE_RACK_RANGES.matcher(name).matches()
+                        ? new InvalidConfigException(
+                                ErrorCode.INVALID_REQUEST,
+                                "there is no key " + name + "; did you mean " + RackRanges.KEY + "?")
+                        : onlyAtRestart(name);
             }
         });
         for (String name : List.of(

@@ -38,6 +38,13 @@ class RestartOnlyConfigsTest {
                 .hasMessage(name + " cannot be changed while the broker runs. Edit the broker's file and restart it");
     }
 
+    @ParameterizedTest
+    @CsvSource({"ottla.client.rack.range", "ottla.rack.ranges", "ottla.client.zone.ranges"})
+    void aMisspelledKeyForRacksIsNotSentToTheFile(String name) {
+        assertThatThrownBy(() -> DynamicBrokerCheck.check(Map.of(name, "10.0.0.0/8:a"), true, current))
+                .hasMessage("there is no key " + name + "; did you mean ottla.client.rack.ranges?");
+    }
+
     @Test
     void theMarksOfBalancingCanBeSet() {
         Map<String, String> marks = Map.of("ottla.balance.cordoned", "true", "ottla.balance.drained.4", "true");

@@ -81,7 +81,8 @@ final class Discovery {
         }
         if (!document.getIssuer().getValue().equals(issuer.toString())) {
             throw ProviderException.unavailable(ProviderHttp.nameOf(issuer) + " calls itself "
-                    + LogText.quoted(document.getIssuer()) + "; " + OidcSettings.ISSUER + " must be exactly that name");
+                    + LogText.quoted(document.getIssuer()) + "; " + OidcSettings.ISSUER
+                    + " must be exactly that name. If that key is not set, correct sasl.oauthbearer.expected.issuer");
         }
         check("authorization_endpoint", document.getAuthorizationEndpointURI());
         check("token_endpoint", document.getTokenEndpointURI());

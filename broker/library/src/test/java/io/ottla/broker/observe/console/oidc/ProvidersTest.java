@@ -96,6 +96,7 @@ class ProvidersTest {
     @ParameterizedTest
     @CsvSource({
         "issuer, https://other.test, ottla.console.oidc.issuer must be exactly",
+        "issuer, https://other.test, correct sasl.oauthbearer.expected.issuer",
         "authorization_endpoint, javascript:1, must begin with http://",
         "end_session_endpoint, javascript:1, must begin with http://",
         "jwks_uri, file://localhost/keys, must begin with http://",
