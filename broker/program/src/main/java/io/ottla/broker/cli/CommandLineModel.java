@@ -26,9 +26,9 @@ final class CommandLineModel {
     private static final Option<Path> ENVIRONMENT = Option.path(
             "--environment",
             "FILE",
-            "Reads defaults from FILE, and settings from environment variables, as Kafka's container images"
-                    + " do: KAFKA_NUM_PARTITIONS=3, or CLUSTER_ID. The variables override --config, and"
-                    + " --config overrides FILE.");
+            "Reads settings from environment variables, as Kafka's container images do: KAFKA_NUM_PARTITIONS=3, or"
+                    + " CLUSTER_ID. The variables override --config. FILE is a fallback: if a variable or --config"
+                    + " sets any key, at most the log directories and the listeners come from FILE.");
     private static final Option<Path> DATA = Option.path(
             "--data",
             "DIR",
