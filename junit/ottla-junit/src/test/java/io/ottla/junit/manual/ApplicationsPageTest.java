@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** The page shows the examples as the other tests of this package run them. */
 class ApplicationsPageTest {
     private static final Pattern JAVA_BLOCK = Pattern.compile("(?ms)^```java\n(.*?)^```");
-    private static final Pattern METHOD = Pattern.compile("(?ms)^static .*?^}$");
+    private static final Pattern METHOD = Pattern.compile("(?ms)^(?:public )?static .*?^}$");
     private static final Path EXAMPLES =
             Checkout.root().resolve("junit/ottla-junit/src/test/java/io/ottla/junit/manual");
 

@@ -1,10 +1,13 @@
 package io.ottla.junit.manual;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -40,5 +43,20 @@ final class ClientsExample {
         Consumer<String, String> consumer = new KafkaConsumer<>(settings);
         consumer.subscribe(List.of(topics));
         return consumer;
+    }
+
+    public static void main(String[] args) throws ExecutionException, InterruptedException {
+        String bootstrapServers = args[0];
+        try (Producer<String, String> producer = new KafkaProducer<>(producerSettings(bootstrapServers))) {
+            sendOrder(producer, "ann", "{\"item\":\"pear\",\"count\":3}");
+        }
+        try (Consumer<String, String> consumer = join(bootstrapServers, "billing", "orders")) {
+            while (true) {
+                for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofSeconds(1))) {
+                    System.out.println(record.key() + " orders " + record.value());
+                }
+                consumer.commitSync();
+            }
+        }
     }
 }
