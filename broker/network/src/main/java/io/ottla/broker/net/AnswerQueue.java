@@ -55,15 +55,29 @@ final class AnswerQueue {
             return;
         }
         for (Exchange next = inFlight.takeAnswered(); next != null; next = inFlight.takeAnswered()) {
-            if (traffic != null) {
-                traffic.add(loop.get(), next, sentBytesOf(next));
-            }
-            conclude(next.answer());
-            next.end();
+            finish(next);
         }
         if (!connection.isInBurst()) {
             connection.flushAndReadOn();
         }
+    }
+
+    /** Tells the oldest request that another one has arrived. First finishes a request that another thread has answered. */
+    void announceNext() {
+        Exchange sent = inFlight.takeSent();
+        if (sent != null) {
+            finish(sent);
+        }
+        inFlight.announceNext();
+    }
+
+    /** Each request leaves the connection by this method. */
+    private void finish(Exchange exchange) {
+        if (traffic != null) {
+            traffic.add(loop.get(), exchange, sentBytesOf(exchange));
+        }
+        conclude(exchange.answer());
+        exchange.end();
     }
 
     /** A response that another thread has sent already has become {@code Nothing}. */

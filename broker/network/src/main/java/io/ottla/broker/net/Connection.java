@@ -188,7 +188,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         if (!intake.isHeld() && inFlight.admitsNone()) {
             // The wait may be long, so the next request takes no memory yet.
             beginBurst();
-            inFlight.announceNext();
+            answers.announceNext();
             inFlight.holdNext();
         }
         return intake.admitsFrame();
@@ -208,7 +208,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
             return;
         }
         watchdog.noteRequest();
-        inFlight.announceNext();
+        answers.announceNext();
         Pipeline pipeline = network.handler().pipelineOf(frame.readableBytes() < Integer.BYTES ? -1 : frame.getInt(0));
         if (!inFlight.admits(pipeline)) {
             waitingFrame = frame;

@@ -35,11 +35,13 @@ final class RequestsInFlight {
         return exchanges.peek();
     }
 
-    /** Tells the oldest request that another one has arrived. Ends it if another thread has sent its response. */
+    /** Removes and returns the oldest request if another thread has sent its response; otherwise returns null. */
+    Exchange takeSent() {
+        return !exchanges.isEmpty() && exchanges.peek().isSent() ? exchanges.remove() : null;
+    }
+
+    /** Tells the oldest request that another one has arrived. */
     void announceNext() {
-        if (!exchanges.isEmpty() && exchanges.peek().isSent()) {
-            exchanges.remove().end();
-        }
         if (!exchanges.isEmpty()) {
             exchanges.peek().nextArrived();
         }

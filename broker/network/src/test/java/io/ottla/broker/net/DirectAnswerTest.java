@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.EventLoop;
 import io.ottla.broker.dispatch.MessageResponse;
+import io.ottla.broker.metrics.traffic.TrafficAmount;
+import io.ottla.broker.metrics.traffic.TrafficReport;
 import io.ottla.broker.refusal.RefusalLog;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.read.LogSlice;
@@ -97,6 +99,24 @@ final class DirectAnswerTest {
             assertThat(client.read()).isEqualTo(response);
         }
         assertThat(client.readText()).isEqualTo("end");
+    }
+
+    @Test
+    void aResponseCountsAsTrafficAlthoughOnlyTheNextRequestWakesTheLoop() throws Exception {
+        TrafficSource source = server.countTraffic();
+        try (FrameClient counted = server.connect()) {
+            for (int count = 0; count < 20; count++) {
+                ask(counted, "request").answer(RawResponse.of("response"));
+                assertThat(counted.readText()).isEqualTo("response");
+            }
+            ask(counted, "unanswered");
+
+            List<TrafficReport> ofLoops =
+                    source.take().stream().map(CompletableFuture::join).toList();
+            TrafficAmount total = TrafficReport.sum(ofLoops).total();
+            assertThat(total.requests()).isEqualTo(20);
+            assertThat(total.sentBytes()).isEqualTo(20.0 * (Integer.BYTES + "response".length()));
+        }
     }
 
     @Test
