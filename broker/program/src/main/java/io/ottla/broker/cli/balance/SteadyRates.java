@@ -25,9 +25,26 @@ final class SteadyRates {
     private final Map<Integer, Reading> latest = new HashMap<>();
     private final Map<Integer, List<Period>> periods = new TreeMap<>();
 
-    private record Reading(Map<TopicPartition, Long> counters, long atMs) {}
+    /** A partition stays in this broker's periods. An election would otherwise look like a pause and a burst. */
+    private final Map<TopicPartition, Integer> firstLeaders = new HashMap<>();
 
-    private record Period(Map<TopicPartition, Long> bytes, long ms, double bytesPerMs) {}
+    /** @param index that of the period which this reading begins */
+    private record Reading(Map<TopicPartition, Long> counters, long atMs, int index) {}
+
+    private static final class Period {
+        private final Map<TopicPartition, Long> bytes = new HashMap<>();
+        private long totalBytes;
+        private long ms;
+
+        void add(TopicPartition name, long more) {
+            bytes.merge(name, more, Long::sum);
+            totalBytes += more;
+        }
+
+        double bytesPerMs() {
+            return (double) totalBytes / ms;
+        }
+    }
 
     /** The periods of one broker, and the median of their bytes per millisecond. */
     private record Series(List<Period> periods, double median) {
@@ -46,21 +63,28 @@ final class SteadyRates {
     }
 
     void add(int brokerId, Map<TopicPartition, Long> counters, long nowMs) {
-        Reading former = latest.put(brokerId, new Reading(counters, nowMs));
+        Reading former = latest.get(brokerId);
+        latest.put(brokerId, new Reading(counters, nowMs, former == null ? 0 : former.index() + 1));
         if (former == null) {
             return;
         }
-        Map<TopicPartition, Long> bytes = new HashMap<>();
+        periodOf(brokerId, former.index()).ms = Math.max(1, nowMs - former.atMs());
         counters.forEach((name, count) -> {
             long before = former.counters().getOrDefault(name, 0L);
             if (count != before) {
+                int firstLeader = firstLeaders.computeIfAbsent(name, unused -> brokerId);
                 // A counter begins at 0 again when the broker restarts, or the topic is created anew.
-                bytes.put(name, count < before ? count : count - before);
+                periodOf(firstLeader, former.index()).add(name, count < before ? count : count - before);
             }
         });
-        long ms = Math.max(1, nowMs - former.atMs());
-        long total = bytes.values().stream().mapToLong(Long::longValue).sum();
-        periods.computeIfAbsent(brokerId, unused -> new ArrayList<>()).add(new Period(bytes, ms, (double) total / ms));
+    }
+
+    private Period periodOf(int brokerId, int index) {
+        List<Period> own = periods.computeIfAbsent(brokerId, unused -> new ArrayList<>());
+        if (index == own.size()) {
+            own.add(new Period());
+        }
+        return own.get(index);
     }
 
     /** All brokers must have been read equally often. */
@@ -77,9 +101,9 @@ final class SteadyRates {
         Map<TopicPartition, Long> rates = new HashMap<>();
         for (Series series : busy) {
             List<Period> usual = series.usualAt(paces);
-            long ms = usual.stream().mapToLong(Period::ms).sum();
+            long ms = usual.stream().mapToLong(period -> period.ms).sum();
             Map<TopicPartition, Long> sums = new HashMap<>();
-            usual.forEach(period -> period.bytes().forEach((name, bytes) -> sums.merge(name, bytes, Long::sum)));
+            usual.forEach(period -> period.bytes.forEach((name, bytes) -> sums.merge(name, bytes, Long::sum)));
             sums.forEach((name, bytes) -> rates.merge(name, Math.round(1000.0 * bytes / ms), Long::sum));
         }
         return rates;

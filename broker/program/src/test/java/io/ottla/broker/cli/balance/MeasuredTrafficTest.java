@@ -36,6 +36,8 @@ import java.util.Optional;
 import java.util.function.IntBinaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The command measures three brokers in memory, in virtual time. Each leads four partitions of the topic t, and broker 1
@@ -55,6 +57,10 @@ class MeasuredTrafficTest implements BrokerCalls, ClientClock {
     private String storedTopic = "t";
     private int oldBroker;
     private long failsFromMs = Long.MAX_VALUE;
+
+    /** From this second on, the second replica of partition 4 leads. */
+    private int electionSecond = Integer.MAX_VALUE;
+
     private long nowMs;
 
     private Balancer balancer() {
@@ -126,6 +132,15 @@ class MeasuredTrafficTest implements BrokerCalls, ClientClock {
         assertThat(output.getLast())
                 .startsWith("Too hot to balance: t-4")
                 .contains("89.0 %", "'ottla hot --topic=t --profile prod'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 8, 10, 13})
+    void aPartitionWhoseLeaderChangesCountsInFullAndOnce(int second) throws Exception {
+        bytes = (partition, any) -> partition == 4 ? 200 * KB : partition % 3 == 2 ? 150 * KB : 10 * KB;
+        electionSecond = second;
+
+        assertThat(show().before().layout().bytesPerSecond()).isEqualTo(870 * KB);
     }
 
     @Test
@@ -210,12 +225,12 @@ class MeasuredTrafficTest implements BrokerCalls, ClientClock {
 
     private ApiMessage directories(int brokerId) {
         List<DescribeLogDirsPartition> logs = IntStream.range(0, PARTITIONS)
-                .filter(index -> replicas.get(index).getFirst() == brokerId)
                 .mapToObj(index -> new DescribeLogDirsPartition()
                         .partitionIndex(index)
                         .unknownTaggedFields(fields(
                                 brokerId,
                                 IntStream.range(0, (int) (nowMs / 1_000))
+                                        .filter(second -> leaderOf(index, second) == brokerId)
                                         .mapToLong(second -> bytes.applyAsInt(index, second))
                                         .sum())))
                 .toList();
@@ -225,6 +240,10 @@ class MeasuredTrafficTest implements BrokerCalls, ClientClock {
                         .unknownTaggedFields(fields(brokerId, 0))
                         .topics(List.of(
                                 new DescribeLogDirsTopic().name(storedTopic).partitions(logs)))));
+    }
+
+    private int leaderOf(int partition, int second) {
+        return replicas.get(partition).get(partition == 4 && second >= electionSecond ? 1 : 0);
     }
 
     private List<RawTaggedField> fields(int brokerId, long value) {
