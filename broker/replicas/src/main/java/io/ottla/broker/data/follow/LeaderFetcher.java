@@ -80,7 +80,7 @@ final class LeaderFetcher {
         this.leaders = leaders;
         this.settings = settings;
         this.repair = repair;
-        this.session = new LeaderSession(settings);
+        this.session = new LeaderSession(settings, table::expectsConsumers);
         this.owner = owner;
         this.appends = new AnswerAppends(table, repair.gaps(), request, this::isCurrent);
         this.flushWait = new FlushWait(table, this::goOn);

@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * The follower's side of an incremental fetch session (KIP-227). The first request of a session names all partitions.
@@ -25,6 +26,7 @@ final class LeaderSession {
     private static final int FIRST_EPOCH = 0;
 
     private final FollowSettings settings;
+    private final BooleanSupplier expectsConsumers;
     /** Partitions that have just had records come last. Without a session, that gives each its turn. */
     private final Map<ReplicaId, CopiedPartition> wanted = new LinkedHashMap<>();
     /** The partitions that the next request must name. */
@@ -35,8 +37,10 @@ final class LeaderSession {
     private int id = NO_SESSION;
     private int epoch = FIRST_EPOCH;
 
-    LeaderSession(FollowSettings settings) {
+    /** @param expectsConsumers follows the ranges of the racks, which may change while the broker runs */
+    LeaderSession(FollowSettings settings, BooleanSupplier expectsConsumers) {
         this.settings = settings;
+        this.expectsConsumers = expectsConsumers;
     }
 
     /** True if the leader remembers the partitions of earlier requests. */
@@ -110,8 +114,7 @@ final class LeaderSession {
                 .lastFetchedEpoch(position.lastEpoch())
                 .logStartOffset(position.logStartOffset())
                 .partitionMaxBytes(Math.min(settings.partitionMaxBytes(), copied.fetchBytesMax()));
-        boolean servesConsumers =
-                settings.servesConsumers() || copied.partition().hasServedConsumersAsFollower();
+        boolean servesConsumers = settings.servesConsumers() || expectsConsumers.getAsBoolean();
         return servesConsumers ? asked.highWatermark(copied.leaderHighWatermark()) : asked;
     }
 

@@ -63,7 +63,6 @@ public final class Partition {
     /** Null until a client writes to a mirror that is read-only. */
     private MirrorGate mirrorGate;
 
-    private boolean servesConsumers;
     private boolean inBurst;
     private int queuedCheckpoints;
 
@@ -132,15 +131,6 @@ public final class Partition {
      */
     public List<Integer> followersWith(long offset) {
         return replication == null ? List.of() : replication.followersWith(offset);
-    }
-
-    /** Notes that a consumer reads from this follower. From then on, the follower needs to hear of each commit at once. */
-    public void noteConsumerOfFollower() {
-        servesConsumers = true;
-    }
-
-    public boolean hasServedConsumersAsFollower() {
-        return servesConsumers;
     }
 
     /** The offset below which no live replica has records. */

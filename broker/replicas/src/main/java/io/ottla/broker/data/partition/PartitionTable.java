@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -62,6 +63,8 @@ public final class PartitionTable {
 
     /** Null until a user asks for the clients of a partition. */
     private ClientCounts clients;
+
+    private volatile BooleanSupplier redirectsConsumers = () -> false;
 
     private boolean burstEndDue;
     private boolean closing;
@@ -146,6 +149,16 @@ public final class PartitionTable {
     /** The requests that came before this broker knew that it leads their partition. */
     public EarlyRequests early() {
         return early;
+    }
+
+    /** Called on any thread. */
+    void expectConsumersWhile(BooleanSupplier areRedirected) {
+        redirectsConsumers = areRedirected;
+    }
+
+    /** True if leaders may send consumers to the followers of this table. */
+    public boolean expectsConsumers() {
+        return redirectsConsumers.getAsBoolean();
     }
 
     public ClientCounts clients() {

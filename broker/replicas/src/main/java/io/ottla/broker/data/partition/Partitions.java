@@ -101,6 +101,7 @@ public final class Partitions {
     /** Tells the clients of these partitions apart by their zones from now on. */
     public void serveBy(Zones given) {
         zones = Optional.of(given);
+        tables.forEach(table -> table.expectConsumersWhile(given::redirectsConsumers));
     }
 
     /** Empty if the broker has neither a rack nor a replica selector. */

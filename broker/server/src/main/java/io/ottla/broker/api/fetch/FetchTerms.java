@@ -41,8 +41,8 @@ record FetchTerms(
     }
 
     /** True for a consumer that reads from whichever broker leads, and not from the replica in its rack. */
-    boolean followsLeader() {
-        return !fromFollower() && !isForRepair() && (selector == null || selector.equals(ReplicaSelector.LEADER));
+    boolean followsLeader(Partition partition) {
+        return !fromFollower() && !isForRepair() && (selector == null || selector.followsLeader(partition));
     }
 
     /** A damaged leader asks its followers for the records that it cannot read. */

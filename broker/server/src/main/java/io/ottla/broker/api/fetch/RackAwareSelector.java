@@ -16,23 +16,37 @@ import java.util.function.Function;
  *
  * <p>A follower sends the consumer back to the leader if the follower is out of sync, or cannot reach the leader.
  * It also does so for an offset outside its log: only the leader knows if that offset is out of range,
- * and some clients skip records or stop at that error.
+ * and some clients skip records or stop at that error. A consumer without {@code client.rack} is also sent back once
+ * its address no longer has the follower's rack, since some clients never leave a follower by themselves.
  *
  * @param redirects returns the notes of a partition's shard
  */
 record RackAwareSelector(ClusterViews views, Function<TopicPartition, Redirects> redirects, Reader reader)
         implements ReplicaSelector {
-    /** @param listenerName the listener that the consumer uses; brokers without it are never chosen */
-    record Reader(Redirects.Request request, String rack, String listenerName, Isolation isolation) {}
+    /**
+     * @param rack empty if the consumer's address has lost its range
+     * @param namesRack true if the rack is the consumer's {@code client.rack}
+     * @param listenerName the listener that the consumer uses; brokers without it are never chosen
+     */
+    record Reader(
+            Redirects.Request request,
+            Optional<String> rack,
+            boolean namesRack,
+            String listenerName,
+            Isolation isolation) {}
 
     @Override
     public Choice select(Partition partition, long fetchOffset) {
         return partition.leadership().leads() ? asLeader(partition, fetchOffset) : asFollower(partition, fetchOffset);
     }
 
+    @Override
+    public boolean followsLeader(Partition partition) {
+        return partition.leadership().leads() && !isInOwnRack();
+    }
+
     private Choice asLeader(Partition partition, long fetchOffset) {
-        if (fetchOffset >= readableEndOffset(partition)
-                || isInRack(views.current().nodeId())) {
+        if (fetchOffset >= readableEndOffset(partition) || isInOwnRack()) {
             return Choice.HERE;
         }
         Optional<Integer> follower = partition.followersWith(fetchOffset).stream()
@@ -58,8 +72,8 @@ record RackAwareSelector(ClusterViews views, Function<TopicPartition, Redirects>
         if (!isOpen(leaderId)) {
             return isInLog ? Choice.HERE : Choice.NOT_LEADER;
         }
-        if (isInLog && partition.leadership().inSync() && !views.isUnreached(leaderId)) {
-            partition.noteConsumerOfFollower();
+        boolean isCurrent = partition.leadership().inSync() && !views.isUnreached(leaderId);
+        if (isInLog && isCurrent && (reader.namesRack() || isInOwnRack())) {
             return Choice.HERE;
         }
         TopicPartition name = partition.name();
@@ -68,9 +82,13 @@ record RackAwareSelector(ClusterViews views, Function<TopicPartition, Redirects>
                 : Choice.NOT_LEADER;
     }
 
+    private boolean isInOwnRack() {
+        return isInRack(views.current().nodeId());
+    }
+
     private boolean isInRack(int brokerId) {
         BrokerRegistration broker = views.current().image().nodes().broker(brokerId);
-        return isOpen(broker) && reader.rack().equals(broker.rack().orElse(null));
+        return isOpen(broker) && reader.rack().isPresent() && reader.rack().equals(broker.rack());
     }
 
     private boolean isOpen(int brokerId) {

@@ -86,7 +86,7 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 slice.isFollowed() || lacksHighWatermark(offsets),
                 slice.isEmpty() && isAtEnd(offsets),
                 throttling,
-                !slice.isEmpty() && terms.followsLeader() ? partition.leaderBytes() : null);
+                !slice.isEmpty() && terms.followsLeader(partition) ? partition.leaderBytes() : null);
     }
 
     /** A consumer may have read further at the source. It waits for the copy, since an error would reset it. */

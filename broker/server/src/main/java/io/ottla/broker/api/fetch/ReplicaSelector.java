@@ -24,4 +24,9 @@ interface ReplicaSelector {
     }
 
     Choice select(Partition partition, long fetchOffset);
+
+    /** True if the records that this broker sends would come from another broker after an election. */
+    default boolean followsLeader(Partition partition) {
+        return partition.leadership().leads();
+    }
 }

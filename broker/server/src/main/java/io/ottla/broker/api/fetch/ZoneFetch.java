@@ -44,6 +44,7 @@ final class ZoneFetch {
     /** The rack of the follower or consumer; empty if it is unknown. */
     private final Optional<String> rack;
 
+    private final boolean namesRack;
     private final boolean isOfApplication;
 
     /** False for a consumer that cannot read from a follower, or might not leave a follower that has died. */
@@ -59,11 +60,12 @@ final class ZoneFetch {
         this.zones = zones;
         this.context = context;
         ConnectionInfo connection = context.connection();
+        this.namesRack = !request.rackId().isEmpty();
         if (replicaId >= 0) {
             this.rack =
                     Optional.ofNullable(view.image().nodes().broker(replicaId)).flatMap(BrokerRegistration::rack);
         } else {
-            this.rack = request.rackId().isEmpty() ? zones.rackOf(connection) : Optional.of(request.rackId());
+            this.rack = namesRack ? Optional.of(request.rackId()) : zones.rackOf(connection);
         }
         this.traffic = replicaId >= 0 || RangeReads.isOne(request) ? Traffic.REPLICATION : Traffic.CONSUME;
         this.isOfApplication = traffic == Traffic.CONSUME
@@ -72,7 +74,7 @@ final class ZoneFetch {
         this.suitsFollowers = isOfApplication
                 && rack.isPresent()
                 && context.apiVersion() >= FIRST_VERSION_WITH_RACK
-                && (!request.rackId().isEmpty() || namesEpochs(connection, request));
+                && (namesRack || namesEpochs(connection, request));
     }
 
     /**
@@ -102,16 +104,27 @@ final class ZoneFetch {
     /** Called on the thread that handles the request. */
     ReplicaSelector selector(
             ClusterViews views, Supplier<Function<TopicPartition, Redirects>> redirects, Isolation isolation) {
-        if (!suitsFollowers || !zones.redirectsConsumers()) {
+        ConnectionInfo connection = context.connection();
+        boolean mayUseFollowers = suitsFollowers && zones.redirectsConsumers();
+        if (!mayUseFollowers && !hasLostRack()) {
             return ReplicaSelector.LEADER;
         }
-        ConnectionInfo connection = context.connection();
         Redirects.Request request = connection
                 .attachments()
                 .get(Redirects.Consumer.class, this::newConsumer)
                 .nextRequest(context.receivedAtMs());
-        var reader = new RackAwareSelector.Reader(request, rack.orElseThrow(), connection.listenerName(), isolation);
+        var reader = new RackAwareSelector.Reader(request, rack, namesRack, connection.listenerName(), isolation);
         return new RackAwareSelector(views, redirects.get(), reader);
+    }
+
+    /** True if the ranges have changed since an earlier request of the connection, and leave out its address. */
+    private boolean hasLostRack() {
+        return isOfApplication
+                && rack.isEmpty()
+                && context.connection()
+                        .attachments()
+                        .find(Redirects.Consumer.class)
+                        .isPresent();
     }
 
     private Redirects.Consumer newConsumer() {

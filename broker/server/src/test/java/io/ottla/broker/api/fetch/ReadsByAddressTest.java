@@ -182,13 +182,52 @@ class ReadsByAddressTest {
     }
 
     @Test
-    void aFollowerThatServesAConsumerAsksForCommits() {
-        followWithTheClientInThisRack();
-        assertThat(broker.partition("orders", 0).hasServedConsumersAsFollower()).isFalse();
-
+    void readsInTheOwnRackAreNoTrafficOfTheLeader() {
+        long written = leaderBytes();
+        putClientInto("a");
         assertServed(fetch(at(0)));
 
-        assertThat(broker.partition("orders", 0).hasServedConsumersAsFollower()).isTrue();
+        assertThat(leaderBytes()).isEqualTo(written);
+    }
+
+    @Test
+    void readsOfARackWithoutAReplicaAreTrafficOfTheLeader() {
+        long written = leaderBytes();
+        putClientInto("c");
+        assertServed(fetch(at(0)));
+
+        assertThat(leaderBytes()).isEqualTo(2 * written);
+    }
+
+    private long leaderBytes() {
+        return broker.partition("orders", 0).leaderBytes().get();
+    }
+
+    @Test
+    void aFollowerSendsAConsumerBackWhoseAddressGetsAnotherRack() {
+        followWithTheClientInThisRack();
+        assertServed(fetch(at(0)));
+
+        putClientInto("c");
+
+        assertRedirected(fetch(at(1)));
+    }
+
+    @Test
+    void aFollowerSendsItsConsumersBackWhenTheRangesAreRemoved() {
+        followWithTheClientInThisRack();
+        assertServed(fetch(at(0)));
+
+        zones.configure(BrokerConfigs.of(Map.of()));
+
+        assertRedirected(fetch(at(1)));
+    }
+
+    @Test
+    void aFollowerServesAConsumerThatNamesAnotherRackAsKafkaDoes() {
+        followWithTheClientInThisRack();
+
+        assertServed(fetch(at(0).rackId("c")));
     }
 
     @Test

@@ -11,7 +11,6 @@ import io.ottla.broker.peer.client.Nodes;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.message.DescribeLogDirsRequest;
 import java.io.IOException;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -19,8 +18,7 @@ import org.junit.jupiter.api.Test;
 class LeaderLoadTest {
     private static final TopicPartition WRITTEN = new TopicPartition("topic", 1);
 
-    private final SimulatedBroker broker = SimulatedBroker.start(
-            2, Map.of("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector"));
+    private final SimulatedBroker broker = SimulatedBroker.start(2);
     private final Requests requests = new Requests(broker);
     private final DescribeLogDirsHandler handler = new DescribeLogDirsHandler(broker.service.reports());
     private final BrokerCalls calls = (id, call) -> broker.call(handler, 5, (DescribeLogDirsRequest) call.newest());
@@ -57,16 +55,6 @@ class LeaderLoadTest {
 
         assertThat(fetch.isAnswered()).isTrue();
         assertThat(load().bytes()).containsEntry(WRITTEN, 4 * batchBytes);
-    }
-
-    @Test
-    void readsFromTheOwnRackDoNotCount() throws IOException {
-        var fetch = requests.sendFetch(
-                Requests.fetchRequest("topic", Requests.at(1, 0)).rackId("a"));
-        broker.settle();
-
-        assertThat(Records.values(Requests.only(fetch.response()).records())).hasSize(2);
-        assertThat(load().bytes()).containsEntry(WRITTEN, 2 * batchBytes);
     }
 
     @Test
