@@ -21,8 +21,7 @@ record IdleKeys(NodeKeys keys, ConfigValues values, ListenerReader listeners) {
             "max.connections",
             "max.connection.creation.rate",
             "connection.failed.authentication.delay.ms",
-            SaslSettingsReader.SCRAM_DISCONNECT,
-            SaslSettingsReader.GROUPS_CLAIM);
+            SaslSettingsReader.SCRAM_DISCONNECT);
 
     /** The keys that Kafka also applies to controller listeners. Ottla's have one thread, and their own memory. */
     private static final List<String> OF_BROKER_LISTENERS = List.of(

@@ -34,6 +34,7 @@ final class ProtectingKeys {
             "sasl.login.",
             "sasl.oauthbearer.",
             "sasl.server.",
+            "ottla.oauthbearer.",
             "connections.max.reauth",
             "delegation.token.",
             "principal.builder");

@@ -1,6 +1,7 @@
 package io.ottla.broker.config;
 
 import io.ottla.broker.config.provider.ForbiddenProvider;
+import io.ottla.broker.security.sasl.SaslSettingsReader;
 import io.ottla.broker.text.Typos;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigDefinitions;
@@ -124,11 +125,11 @@ public final class UnknownKeys {
                 || TierKeys.NAMES.contains(key);
     }
 
-    /** The key of Kafka that was probably meant. */
+    /** The key that was probably meant: one of Kafka's, or the key of Ottla that restricts access. */
     static Optional<String> closest(String given) {
-        return closest(
-                given,
-                Stream.concat(ConfigDefinitions.broker().keys().stream().map(ConfigKey::name), UNLISTED.stream()));
+        Stream<String> ofKafka =
+                Stream.concat(ConfigDefinitions.broker().keys().stream().map(ConfigKey::name), UNLISTED.stream());
+        return closest(given, Stream.concat(ofKafka, Stream.of(SaslSettingsReader.GROUPS_CLAIM)));
     }
 
     private static Optional<String> closest(String given, Stream<String> names) {

@@ -49,6 +49,21 @@ class GroupsSettingsTest {
         assertThat(settings.warnings()).noneMatch(warning -> warning.contains(KEY) || warning.contains("super.users"));
     }
 
+    /** Without the groups, their denials would have no effect. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ottla.oauthbearer.group.claim.name",
+                "listener.name.ext.ottla.oauthbearer.group.claim.name",
+                "listener.name.etx." + KEY,
+                "listener.name.ext.oauthbearer." + KEY
+            })
+    void aMisspeltKeyStopsTheStart(String key) {
+        assertThatThrownBy(() -> settings().set(key, "groups").build())
+                .isInstanceOf(SettingsException.class)
+                .hasMessageContaining(key);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
