@@ -32,11 +32,16 @@ record DeletableTopics(Access access, TopicsImage topics) {
                 refused.add(refusal(name, Uuid.ZERO, error));
             }
         }
+        boolean hasGroups =
+                access.standing().filter(own -> !own.asker().groups().isEmpty()).isPresent();
         List<DeleteTopicState> states = new ArrayList<>();
         for (DeleteTopicState topic : request.topics()) {
             String name = nameOf(topic);
             ErrorCode error = targets.isValid(topic) && name != null ? errorOf(name) : ErrorCode.NONE;
-            if (error == ErrorCode.NONE) {
+            if (name == null && hasGroups && targets.isValid(topic)) {
+                // The controller may know the id already, and may ignore the denials of groups.
+                refused.add(refusal(null, topic.topicId(), ErrorCode.UNKNOWN_TOPIC_ID));
+            } else if (error == ErrorCode.NONE) {
                 states.add(topic);
             } else {
                 // A client that may not describe a topic must not learn the topic's name from the id.
