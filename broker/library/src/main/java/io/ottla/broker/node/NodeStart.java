@@ -281,7 +281,7 @@ public final class NodeStart {
                 HostNames.of(settings, wanted),
                 node.clockMs(),
                 security.tls(),
-                security.hasLogins());
+                security::hasLogins);
         node.parts().add("The console", opened::close);
         opened.noteRefusalsIn(node.refusals());
         return Optional.of(opened);

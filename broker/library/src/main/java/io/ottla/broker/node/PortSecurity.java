@@ -12,16 +12,21 @@ import io.ottla.broker.observe.web.secure.ConnectingLogins;
 import io.ottla.broker.observe.web.secure.ListenerLogins;
 import io.ottla.broker.observe.web.secure.SaslPortLogins;
 import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.security.sasl.LoginClasses;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
-/** The TLS and the logins that an HTTP port takes from a listener. Used on the thread that starts the node. */
+/**
+ * The TLS and the logins that an HTTP port takes from a listener. Thread-safe.
+ *
+ * <p>{@code ssl.client.auth} can change while the node runs, and a stored change applies only after the ports have
+ * opened. So nothing here keeps its value.
+ */
 final class PortSecurity {
     private final Node node;
     private final Listener source;
     private final Optional<TlsEndpoint> certified;
     private final Port port;
-    private final boolean namesByCertificate;
 
     private enum Port {
         CONSOLE,
@@ -33,9 +38,6 @@ final class PortSecurity {
         this.port = port;
         this.source = source;
         this.certified = tls.isPresent() ? tls.get().of(source.name()) : Optional.empty();
-        // The registry follows a later change of ssl.client.auth. The console decides at its start if it has users.
-        this.namesByCertificate = source.securityProtocol() == SecurityProtocol.SSL
-                && (port == Port.REGISTRY || certified.orElseThrow().clientAuth() != TlsSettings.ClientAuth.NONE);
     }
 
     static PortSecurity ofRegistry(Node node, Optional<TlsEndpoints> tls) {
@@ -57,22 +59,30 @@ final class PortSecurity {
     Optional<TlsSockets> tls() {
         // Classes for TLS are named only in this branch, so that they are not loaded without it.
         return certified.isPresent()
-                ? Optional.of(new TlsSockets(certified.get(), namesByCertificate))
+                ? Optional.of(new TlsSockets(certified.get(), namesByCertificate()))
                 : Optional.empty();
     }
 
-    boolean hasLogins() {
-        return namesByCertificate || source.securityProtocol().authenticated();
+    private boolean namesByCertificate() {
+        return source.securityProtocol() == SecurityProtocol.SSL;
     }
 
-    /** Returns empty unless the port {@link #hasLogins}. */
+    /** True if the listener names its users at the moment. */
+    boolean hasLogins() {
+        return source.securityProtocol().authenticated()
+                || (certified.isPresent() && certified.get().clientAuth() != TlsSettings.ClientAuth.NONE);
+    }
+
+    /** Returns empty for a {@code PLAINTEXT} listener, which never names its users. */
     Optional<ListenerLogins> logins(NetworkWiring network) {
         Optional<ListenerLogins> logins = loginsOfListener(network);
-        if (port == Port.REGISTRY || !(namesByCertificate || demandsCertificates())) {
+        if (port == Port.REGISTRY || certified.isEmpty()) {
             return logins;
         }
         var home = new ClusterClient.Home(node.id(), network.ownAddress(source.name()), new LongAdder(), tls());
-        return Optional.of(new ConnectingLogins(logins.orElseThrow(), home));
+        var classes = new LoginClasses(source.name(), node.settings().configs().given());
+        return Optional.of(new ConnectingLogins(
+                logins.orElseThrow(), home, classes.builder().isPresent()));
     }
 
     private boolean demandsCertificates() {
@@ -82,10 +92,10 @@ final class PortSecurity {
     private Optional<ListenerLogins> loginsOfListener(NetworkWiring network) {
         if (source.security() instanceof Security.Sasl sasl) {
             var listener = new SaslPortLogins.Source(
-                    source.name(), sasl.logins(), network.loginTrial(source.name()), demandsCertificates());
+                    source.name(), sasl.logins(), network.loginTrial(source.name()), this::demandsCertificates);
             return Optional.of(new SaslPortLogins(
                     listener, () -> network.controller().image().security(), node.refusals(), node.clockMs()));
         }
-        return namesByCertificate ? Optional.of(new CertificateLogins(certified.orElseThrow())) : Optional.empty();
+        return namesByCertificate() ? Optional.of(new CertificateLogins(certified.orElseThrow())) : Optional.empty();
     }
 }

@@ -1,10 +1,12 @@
 package io.ottla.broker.net;
 
 import io.ottla.broker.net.session.Session;
+import io.ottla.broker.net.tls.CoveredHosts;
 import io.ottla.broker.net.tls.TlsEndpoint;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /**
@@ -20,6 +22,24 @@ public final class CertificateHandover {
     CertificateHandover(TlsEndpoint tls, Connection connection) {
         this.tls = tls;
         this.connection = connection;
+    }
+
+    /**
+     * True if the client's certificate has the subject of this node's certificate, or names a broker's host.
+     *
+     * @param brokerHosts the hosts that the brokers advertise for this listener
+     */
+    public boolean isOfBroker(List<String> brokerHosts) {
+        try {
+            SSLSession session =
+                    connection.info().attachments().find(SSLSession.class).orElseThrow();
+            X509Certificate shown = (X509Certificate) session.getPeerCertificates()[0];
+            CoveredHosts covered = CoveredHosts.of(shown);
+            return tls.hasSubjectOf(shown)
+                    || brokerHosts.stream().map(CoveredHosts::normalised).anyMatch(covered::has);
+        } catch (SSLPeerUnverifiedException withoutCertificate) {
+            return false;
+        }
     }
 
     /**

@@ -20,6 +20,7 @@ import io.ottla.broker.observe.web.secure.ListenerLogins;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.refusal.Refusals;
+import io.ottla.broker.shard.Lazy;
 import io.ottla.controller.image.SecurityImage;
 import io.ottla.storage.budget.Sender;
 import io.ottla.storage.json.JsonObject;
@@ -31,6 +32,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -69,7 +71,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private final Guard guard;
     private final LongSupplier clockMs;
     private final Optional<TlsSockets> tls;
-    private final boolean hasLogins;
+    private final BooleanSupplier hasLogins;
     private final Capacity capacity;
     private final LiveAnswers live;
 
@@ -85,9 +87,9 @@ public final class ConsoleEndpoint implements AutoCloseable {
     /** The API for all viewers of a broker without logins. */
     private final AtomicReference<Api> api = new AtomicReference<>();
 
-    /** @param entrance empty for a broker without logins */
+    /** @param entrance empty for a listener that never names its users */
     private record Serving(
-            ClusterClient.Home home, OwnFacts own, Writes writes, Optional<Entrance> entrance, Copies copies) {}
+            ClusterClient.Home home, OwnFacts own, Writes writes, Optional<Lazy<Entrance>> entrance, Copies copies) {}
 
     /**
      * @param security returns the cluster's current users
@@ -110,7 +112,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
             KnownHosts hosts,
             LongSupplier clockMs,
             Optional<TlsSockets> tls,
-            boolean hasLogins)
+            BooleanSupplier hasLogins)
             throws IOException {
         this.hosts = hosts;
         this.guard = new Guard(hosts);
@@ -128,7 +130,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
      * @param address port 0 for any free port
      * @param hosts the names by which browsers may reach the console
      * @param tls the encryption of the listener that the console uses; empty if it has none
-     * @param hasLogins whether this listener names its users
+     * @param hasLogins tells if this listener names its users. That can change with {@code ssl.client.auth}
      * @throws IOException when the console cannot listen there
      */
     public static ConsoleEndpoint open(
@@ -136,7 +138,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
             KnownHosts hosts,
             LongSupplier clockMs,
             Optional<TlsSockets> tls,
-            boolean hasLogins)
+            BooleanSupplier hasLogins)
             throws IOException {
         ConsoleEndpoint endpoint;
         try {
@@ -153,7 +155,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
 
     private void start() {
         server.start(this::handle);
-        if (hasLogins && tls.isEmpty() && !address().getAddress().isLoopbackAddress()) {
+        if (hasLogins.getAsBoolean() && tls.isEmpty() && !address().getAddress().isLoopbackAddress()) {
             LOG.warn("Browsers send passwords to the console in the clear. Use a listener with SASL_SSL, or let"
                     + " ottla.console.listener begin with localhost and reach it through a tunnel");
         }
@@ -173,7 +175,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
      * Lets the console answer requests about the cluster. Called when the broker lets clients in.
      *
      * @param listener the local address of the listener that the console uses
-     * @param logins empty if this listener names no users
+     * @param logins empty if this listener never names its users
      * @param stateBytes the part of the node's budget for state that is in use
      */
     public void serve(
@@ -184,7 +186,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
             Writes allowed,
             LongSupplier stateBytes) {
         if (allowed.includes(Writes.ALL)
-                && logins.isEmpty()
+                && (logins.isEmpty() || logins.get().ofListener().admitsAnonymous())
                 && !address().getAddress().isLoopbackAddress()) {
             LOG.warn(
                     "Anyone who reaches the console can change {}. Use a listener with logins, or let"
@@ -192,11 +194,19 @@ public final class ConsoleEndpoint implements AutoCloseable {
                     allowed == Writes.ADMIN ? "passwords, rights, settings and offsets" : "settings and offsets");
         }
         ClusterClient.Home known = new ClusterClient.Home(brokerId, listener, new LongAdder(), tls);
-        Optional<Entrance> entrance = logins.map(
-                taken -> new Entrance(taken, signOn(taken), known, this::newApi, server.requestsMax(), clockMs));
-        entrance.ifPresent(made -> server.threads().execute(made::keepSweeping));
+        Optional<Lazy<Entrance>> entrance = logins.map(taken -> new Lazy<>(() -> newEntrance(taken, known)));
+        if (hasLogins.getAsBoolean()) {
+            // Single sign-on tries its provider at the start.
+            Entrance unused = entrance.orElseThrow().get();
+        }
         serving.finish(new Serving(
                 known, own, allowed, entrance, new Copies(Runtime.getRuntime().maxMemory(), stateBytes)));
+    }
+
+    private Entrance newEntrance(Logins logins, ClusterClient.Home home) {
+        Entrance entrance = new Entrance(logins, signOn(logins), home, this::newApi, server.requestsMax(), clockMs);
+        server.threads().execute(entrance::keepSweeping);
+        return entrance;
     }
 
     /** A lambda here would load the classes of single sign-on for each console with logins. */
@@ -246,11 +256,12 @@ public final class ConsoleEndpoint implements AutoCloseable {
         if (now != null && now.own().registry().isPresent()) {
             exchange.setHeader("X-Ottla-Schemas", "true");
         }
-        if (now != null && now.entrance().isPresent()) {
-            exchange.setHeader("X-Ottla-Logins", now.entrance().get().ways());
-        }
-        if (answer.status() == Refusal.UNAUTHORIZED && exchange.header(PAGE_HEADER) == null && now != null) {
-            now.entrance().ifPresent(entrance -> entrance.askForLogin(exchange));
+        if (now != null && hasLogins.getAsBoolean()) {
+            Entrance entrance = now.entrance().orElseThrow().get();
+            exchange.setHeader("X-Ottla-Logins", entrance.ways());
+            if (answer.status() == Refusal.UNAUTHORIZED && exchange.header(PAGE_HEADER) == null) {
+                entrance.askForLogin(exchange);
+            }
         }
         turn.send(exchange, answer.body().length, () -> pass(exchange, answer));
     }
@@ -301,7 +312,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
             Serving unused = serving();
             return new Answer(OK, "text/plain", new byte[0]);
         }
-        boolean needsLogin = hasLogins && !PageFile.isPublic(path, exchange.header("Accept"));
+        boolean needsLogin = hasLogins.getAsBoolean() && !PageFile.isPublic(path, exchange.header("Accept"));
         Optional<byte[]> ofEntrance = needsLogin ? logInOrOut(exchange, path) : Optional.empty();
         if (ofEntrance.isPresent()) {
             return Answer.json(OK, ofEntrance.get());
@@ -369,7 +380,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
 
     /** The API for a request. It is created for the first one, so that its classes are loaded only then. */
     private Api api(HttpExchange exchange) throws Refusal, IOException {
-        if (hasLogins) {
+        if (hasLogins.getAsBoolean()) {
             return entrance().apiOf(exchange);
         }
         ClusterClient.Home known = serving().home();
@@ -389,7 +400,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
     }
 
     private Entrance entrance() throws Refusal, IOException {
-        return serving().entrance().orElseThrow();
+        return serving().entrance().orElseThrow().get();
     }
 
     /** Stops serving, without waiting for requests in progress. */

@@ -46,9 +46,6 @@ final class Entrance {
     /** A check by SCRAM computes for milliseconds, and the broker delays each refusal. */
     private static final int CHECKS_MAX = 8;
 
-    /** After this time without a request, only sessions have a user's password. */
-    private static final long UNUSED_MS = 60_000;
-
     private static final long SWEEP_INTERVAL_MS = 15_000;
 
     /**
@@ -220,7 +217,9 @@ final class Entrance {
         Proof proof = Proof.inHeader(basic(name, form.text("password"))).orElseThrow(Refusal::wrongLogin);
         Session session = sessions.prepare(name, new SessionLogin.Password(proof));
         checkStranger(exchange, proof, () -> users.logIn(proof, exchange.remoteAddress()));
-        return begin(exchange, session);
+        // The name may be the id of a delegation token. The session then counts towards the limits of its owner.
+        String user = knownUser(proof).name();
+        return begin(exchange, user.equals(name) ? session : sessions.prepare(user, session.login()));
     }
 
     byte[] beginSignOn(HttpExchange exchange) throws Refusal {
@@ -286,7 +285,7 @@ final class Entrance {
             while (true) {
                 TimeUnit.MILLISECONDS.sleep(SWEEP_INTERVAL_MS);
                 sessions.dropEnded();
-                users.forgetUnusedFor(UNUSED_MS);
+                users.forgetUnusedFor(Users.UNUSED_MS);
             }
         } catch (InterruptedException consoleCloses) {
             Thread.currentThread().interrupt();

@@ -227,6 +227,12 @@ class BearerTokensTest {
 
             assertThat(nobody.as(made.tokenId(), secret).register("a", "a")).startsWith("200 ");
             assertThat(nobody.as(made.tokenId(), "wrong").register("a", "a")).startsWith("401 ");
+            // The limits of the console count by this name, and a user may have any number of tokens.
+            String form = "{\"name\":\"" + made.tokenId() + "\",\"password\":\"" + secret + "\"}";
+            assertThat(GuardedBroker.atConsole(broker, nobody)
+                            .with("X-Ottla-Console", "1")
+                            .send("POST", "/login", form))
+                    .isEqualTo("200 {\"user\":\"admin\"}");
         }
     }
 }

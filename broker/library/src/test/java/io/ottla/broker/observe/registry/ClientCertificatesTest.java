@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.net.LogLines;
 import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.HandoverField;
 import io.ottla.broker.security.acl.StandingField;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the users with certificates at the HTTP ports, and who may hand a user's certificate to a broker. */
 @Timeout(180)
@@ -48,7 +51,7 @@ class ClientCertificatesTest {
 
     @BeforeAll
     static void makeCertificates() throws Exception {
-        certificates = new TestCertificates(folder, "node", "admin", "alice");
+        certificates = new TestCertificates(folder, "node", "nodeb", "admin", "alice");
     }
 
     private static Settings.Builder settings(String protocol, String clientAuth) {
@@ -135,6 +138,22 @@ class ClientCertificatesTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"requested, true", "required, false"})
+    void aConsoleThatStrangersCanChangeCausesAWarning(String clientAuth, boolean warns) {
+        Settings settings = settings("SSL", clientAuth)
+                .set("super.users", "User:node")
+                .set("ottla.console.listener", "0.0.0.0:0")
+                .set("ottla.console.writes", "all")
+                .build();
+        try (LogLines log = new LogLines("io.ottla")) {
+            Ottla.start(settings).close();
+
+            assertThat(log.everything().contains("Anyone who reaches the console"))
+                    .isEqualTo(warns);
+        }
+    }
+
     @Test
     void besideSaslACertificateIsDemandedAndTheLoginNamesTheUser() throws Exception {
         Settings settings = settings("SASL_SSL", "required")
@@ -177,6 +196,20 @@ class ClientCertificatesTest {
                     .isEqualTo("CLUSTER_AUTHORIZATION_FAILED as a user without rights");
             assertThat(handOver(broker, "node", unknown)).isEqualTo("SASL_AUTHENTICATION_FAILED as User:node");
             assertThat(handOver(broker, "node")).isEqualTo("SASL_AUTHENTICATION_FAILED as User:node");
+        }
+    }
+
+    /** Each client has all rights on the cluster here, and gets the certificate of the super user in its handshake. */
+    @Test
+    void onlyANodeOrASuperUserHandsOver() throws Exception {
+        Settings settings = settings("SSL", "required")
+                .set("allow.everyone.if.no.acl.found", "true")
+                .build();
+        try (Ottla broker = Ottla.start(settings)) {
+            assertThat(handOver(broker, "alice", certificates.of("node")))
+                    .isEqualTo("CLUSTER_AUTHORIZATION_FAILED as User:alice");
+            assertThat(handOver(broker, "nodeb", certificates.of("alice"))).isEqualTo("NONE as User:alice");
+            assertThat(handOver(broker, "admin", certificates.of("alice"))).isEqualTo("NONE as User:alice");
         }
     }
 

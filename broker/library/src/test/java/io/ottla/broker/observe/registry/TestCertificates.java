@@ -20,12 +20,13 @@ public final class TestCertificates {
     private final Map<String, Path> keys = new HashMap<>();
     private final Path trusted;
 
-    /** The first name is that of the node. */
+    /** The first name is that of the node. Only it and the names that begin with "node" are certified for localhost. */
     public TestCertificates(Path folder, String... names) throws Exception {
         TestStores stores = new TestStores(folder);
         StringBuilder pem = new StringBuilder();
         for (String name : names) {
-            keys.put(name, stores.keys(name));
+            boolean isNode = name.equals(names[0]) || name.startsWith("node");
+            keys.put(name, isNode ? stores.keys(name) : stores.keys(name, "-ext", "SAN=dns:" + name + ".test"));
             String encoded = Base64.getMimeEncoder().encodeToString(of(name).getEncoded());
             pem.append("-----BEGIN CERTIFICATE-----\n").append(encoded).append("\n-----END CERTIFICATE-----\n");
         }

@@ -6,9 +6,11 @@ import io.netty.handler.ssl.SslHandler;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.net.session.Session;
 import io.ottla.broker.net.tls.CertificateTrial.Flaw;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -120,6 +122,12 @@ public final class TlsEndpoint {
                 .isPresent();
     }
 
+    /** Tells if one of the listener's own certificates has the same subject as another certificate. */
+    public boolean hasSubjectOf(X509Certificate other) {
+        return context.ownChains().stream()
+                .anyMatch(own -> own[0].getSubjectX500Principal().equals(other.getSubjectX500Principal()));
+    }
+
     /** The fastest handler that can serve a client with this first record. */
     SslHandler forClient(ByteBufAllocator buffers, ByteBuf hello) {
         return boringSsl
@@ -174,6 +182,16 @@ public final class TlsEndpoint {
     public SSLSession withCertificates(SSLSession session, List<X509Certificate> chain) throws CertificateException {
         context.checkTrustedAsClient(chain.toArray(X509Certificate[]::new));
         return new HandedSession(session, chain);
+    }
+
+    /**
+     * Checks the certificates of an earlier handshake again. Not for an I/O loop.
+     *
+     * @throws CertificateException if the listener would refuse these certificates in a new handshake
+     */
+    public void checkTrusted(SSLSession client) throws CertificateException, SSLPeerUnverifiedException {
+        Certificate[] chain = client.getPeerCertificates();
+        context.checkTrustedAsClient(Arrays.copyOf(chain, chain.length, X509Certificate[].class));
     }
 
     TlsContext context() {

@@ -74,7 +74,8 @@ public final class Visitor {
         return known.certificate();
     }
 
-    boolean needsNodeCertificate() {
+    /** True if the connections for this user show the certificate of this node. */
+    public boolean needsNodeCertificate() {
         return known.needsNodeCertificate();
     }
 

@@ -13,7 +13,7 @@ public final class SecurityHandlers {
     public static List<ApiHandler<?, ?>> of(Controller controller, BrokerConfigs configs) {
         return List.of(
                 new SaslHandshakeHandler(),
-                new SaslAuthenticateHandler(),
+                new SaslAuthenticateHandler(controller::image),
                 new DescribeUserScramCredentialsHandler(controller::image),
                 new AlterUserScramCredentialsHandler(controller),
                 new DescribeAclsHandler(controller::image),

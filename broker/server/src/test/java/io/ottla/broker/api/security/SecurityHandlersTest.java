@@ -123,7 +123,7 @@ class SecurityHandlersTest {
                         response -> List.of(response.errorCode())))
                 .containsExactly(ErrorCode.ILLEGAL_SASL_STATE);
         assertThat(errors(
-                        new SaslAuthenticateHandler(),
+                        new SaslAuthenticateHandler(() -> null),
                         new SaslAuthenticateRequest(),
                         SaslAuthenticateResponse::read,
                         response -> List.of(response.errorCode())))

@@ -17,6 +17,11 @@ public interface ListenerLogins {
     /** True if certificates name the users. The listener then has neither passwords nor tokens. */
     boolean takesCertificates();
 
+    /** True if a client that shows no login gets in, as {@code ANONYMOUS}. */
+    default boolean admitsAnonymous() {
+        return false;
+    }
+
     /**
      * Finds the user, as the listener would. May wait for the issuer of tokens or for a plug-in, and delays a refusal.
      *

@@ -15,6 +15,7 @@ import io.ottla.controller.image.SecurityImage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -28,9 +29,9 @@ public final class SaslPortLogins implements ListenerLogins {
     /**
      * The listener.
      *
-     * @param demandsCertificates whether its clients need a certificate besides their login
+     * @param demandsCertificates tells if its clients need a certificate besides their login
      */
-    public record Source(String name, SaslSettings settings, LoginTrial trial, boolean demandsCertificates) {}
+    public record Source(String name, SaslSettings settings, LoginTrial trial, BooleanSupplier demandsCertificates) {}
 
     /**
      * @param users returns the cluster's current users of SCRAM, and its delegation tokens
@@ -67,7 +68,11 @@ public final class SaslPortLogins implements ListenerLogins {
                 long beganMs = clockMs.getAsLong();
                 LoginTrial.Accepted accepted = source.trial().run(login, client);
                 long expiresMs = accepted.lifeMs() == 0 ? Visitor.NEVER : beganMs + accepted.lifeMs();
-                return Visitor.loggedIn(accepted.session(), expiresMs, login, source.demandsCertificates());
+                return Visitor.loggedIn(
+                        accepted.session(),
+                        expiresMs,
+                        login,
+                        source.demandsCertificates().getAsBoolean());
             } catch (LoginException refused) {
                 // The user may have another password for the next mechanism. The mechanism would show if the user
                 // exists.

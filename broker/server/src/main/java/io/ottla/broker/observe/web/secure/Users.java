@@ -33,6 +33,9 @@ public final class Users<T> {
     /** The time after which the server checks a proof again. So a changed password holds within a minute. */
     static final long CHECKED_MS = 40_000;
 
+    /** After this time without a request, a user is forgotten. Each old token would otherwise stay in memory. */
+    public static final long UNUSED_MS = 60_000;
+
     /** One name may have this many proofs, or a tenth of all. A script may fetch a new token for each request. */
     static final int PROOFS_OF_NAME_MIN = 5;
 
@@ -154,6 +157,7 @@ public final class Users<T> {
     }
 
     private void makeRoom(String name, long nowMs) throws TooManyUsersException {
+        forgetUnusedFor(UNUSED_MS);
         Comparator<Map.Entry<String, User<T>>> byLastUse =
                 Comparator.comparingLong(entry -> entry.getValue().usedAtMs());
         known.entrySet().stream()

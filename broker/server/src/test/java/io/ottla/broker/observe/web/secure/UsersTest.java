@@ -247,6 +247,17 @@ class UsersTest {
     }
 
     @Test
+    void aNewLoginDropsTheTokensThatAreNoLongerInUse() throws Exception {
+        Proof old = token("script", "jobs", 30_000);
+        find(old);
+        nowMs += 60_000;
+
+        find(token("script", "jobs", 30_000));
+
+        assertThat(users.visitorIfKnown(old)).isEmpty();
+    }
+
+    @Test
     void theHeaderHasAPasswordOrAToken() {
         assertThat(Proof.inHeader("basic YWxpY2U6b2xk")).hasValue(password("alice", "old"));
         assertThat(Proof.inHeader("bearer  a.b.c ")).hasValue(new Proof.Token("a.b.c"));
