@@ -31,6 +31,7 @@ class DistributionTest {
             "pcollections",
             "protobuf-javalite",
             "jose4j",
+            "oauth2-oidc-sdk|nimbus-jose-jwt|lang-tag|content-type|json-smart|accessors-smart|asm",
             "snakeyaml-engine",
             "re2j",
             String.join("|", CODECS),
