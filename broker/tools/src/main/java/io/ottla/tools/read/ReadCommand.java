@@ -104,7 +104,7 @@ public final class ReadCommand {
         Map<String, Object> settings = ClientSettings.ofConsumer(given);
         settings.put("isolation.level", isCommitted ? "read_committed" : "read_uncommitted");
         if (!options.has("--follow")) {
-            Runnable lastCheck = TopicIds.ofLongRead(given, selection.topics());
+            Runnable lastCheck = TopicIds.ofLongRead(given, selection.topics(), printer::warn);
             readToEnds(reading, selection, settings, isCommitted);
             lastCheck.run();
             return;
