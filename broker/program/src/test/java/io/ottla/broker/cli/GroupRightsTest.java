@@ -19,11 +19,12 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A dry run of {@code ottla groups} fails where the change would fail for lack of a right. */
+/** {@code ottla groups} tells its user what a missing right means for a change, also in a dry run. */
 @Timeout(120)
 class GroupRightsTest {
     private static final TopicPartition FIRST = new TopicPartition("orders", 0);
@@ -79,5 +80,21 @@ class GroupRightsTest {
                 .contains("needs the right " + missing + " on the group " + group)
                 .doesNotContain("Would");
         user.run(0, "groups " + allowed + " " + group + " --force");
+    }
+
+    @Test
+    void aDeletionSaysThatOffsetsInHiddenTopicsGoToo() throws Exception {
+        user.run(0, "topics create secret");
+        var offset = new OffsetAndMetadata(0);
+        var hidden = new TopicPartition("secret", 0);
+        admin.alterConsumerGroupOffsets("hidden", Map.of(hidden, offset)).all().get();
+        admin.alterConsumerGroupOffsets("mixed", Map.of(hidden, offset, FIRST, offset))
+                .all()
+                .get();
+        user.run(0, "acls grant other --read secret --force");
+
+        assertThat(user.run(0, "groups delete hidden --dry-run"))
+                .contains("shows no offsets", "topics that you may not describe");
+        assertThat(user.run(1, "groups delete mixed")).contains("in 1 partition", "topics that you may not describe");
     }
 }

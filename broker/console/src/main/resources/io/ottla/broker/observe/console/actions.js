@@ -158,8 +158,10 @@ const offsetReset = (group, topics) => ({
     topic: topic.value.trim() || null,
     partition: numberIn(partition)
   }),
-  preview: ({ offsets }) => [
+  isRisky: plan => plan.warnings?.length > 0,
+  preview: ({ offsets, warnings = [] }) => [
     effectOf(offsets),
+    ...warnings.map(warning => h('p', { class: 'warning' }, warning)),
     h('p', { class: 'none' }, offsets.some(at => at.from === null) && 'The first two numbers leave out partitions in which the group has no offset yet.'),
     h('p', { class: 'warning' }, group.deliveries && 'All records from the new offsets on are delivered, also those that were accepted before.'),
     h('div', { class: 'rows', tabindex: 0, role: 'group', 'aria-label': 'Offsets' }, table([['Topic', at => at.topic], ['Partition', at => at.partition, 'number'],
@@ -174,7 +176,7 @@ const groupDeletion = group => ({
   path: `groups/${part(group.name)}/deletion`,
   verb: 'Delete the group',
   next: '#/groups',
-  fields: () => [h('p', null, 'This deletes the group and its offsets. The messages stay.')],
+  fields: () => [h('p', null, 'This deletes the group and its offsets, also in topics that you may not see. The messages stay.')],
   wish: () => ({}),
   preview: plan => [
     figures(['Group', nameOf(plan.group)], ['Offsets', `in ${some(plan.partitionCount, 'partition')}`]),

@@ -21,7 +21,7 @@ const declaredNote = change => h('span', { class: 'warning' }, `The next start b
  * `fields` makes the form's content, `adjust` (if any) updates it after input, `wish` reads it,
  * `preview` shows the broker's plan, and `outcome` says what was done. A change that ends its page names the `next` one.
  * Such a change has a red button, like one that `isFinal`. `secrets` (if any) reads the fields that only the confirmation sends.
- * `returnsWith` (if any) tells how a declared thing returns after its removal.
+ * `returnsWith` (if any) tells how a declared thing returns after its removal. `isRisky` (if any) tells if a plan's confirmation says "anyway".
  */
 class Dialog {
   isBusy = false
@@ -64,7 +64,7 @@ class Dialog {
       const shown = JSON.parse(plan)
       // Neither the second half of a double click nor a key that is held down may confirm.
       const confirm = h('button', { type: 'button', class: this.change.next || this.change.isFinal ? 'main final' : 'main', onclick: click => { click.detail < 2 && this.apply(plan) } },
-        this.change.verb, shown.declared && ' anyway')
+        this.change.verb, (shown.declared || this.change.isRisky?.(shown)) && ' anyway')
       this.plan.replaceChildren(h('p', null, shown.declared && declaredNote(this.change)), ...this.change.preview(shown),
         h('p', { class: 'actions' }, button('Back', this.showForm), confirm))
       this.form.hidden = true

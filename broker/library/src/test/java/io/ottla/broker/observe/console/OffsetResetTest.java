@@ -120,6 +120,30 @@ class OffsetResetTest {
         assertThat(committed()).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"time, 9000000000000, is in the future", "offset, 9, is outside the log"})
+    void aPlaceBeyondTheLogHasAWarning(String to, long value, String warning) throws Exception {
+        assertThat(user.preview(reset, "{'to':'" + to + "','value':" + value + "}")
+                        .body())
+                .contains("\"warnings\":[", warning);
+        assertThat(user.preview(reset, "{'to':'" + to + "','value':1}").body()).doesNotContain("warnings");
+    }
+
+    @Test
+    void aRewindOfRepartitionTopicsHasAWarningUnlessTheTopicIsNamed() throws Exception {
+        String own = name + "-counts-repartition";
+        user.apply("topics", "{'name':'" + own + "'}");
+        assertAnswer(user.post("/api/topics/" + own + "/messages", "a record"), 200, "'offset':0");
+        admin.alterConsumerGroupOffsets(name, Map.of(new TopicPartition(own, 0), new OffsetAndMetadata(1)))
+                .all()
+                .get();
+
+        assertThat(plan("latest")).doesNotContain("warnings");
+        assertAnswer(user.preview(reset, "{'to':'earliest','topic':'" + own + "'}"), 200, "'lag':1}],'applied'");
+        assertThat(plan("earliest")).containsPattern("\"warnings\":.*" + own + "-0.*twice");
+        assertAnswer(user.apply(reset, plan("earliest")), 200, "'applied':true");
+    }
+
     @Test
     void aCommitOutdatesThePreview() throws Exception {
         String plan = plan("earliest");

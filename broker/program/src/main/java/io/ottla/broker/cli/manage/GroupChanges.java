@@ -12,6 +12,7 @@ import io.ottla.broker.provision.offset.IdleGroup;
 import io.ottla.broker.provision.offset.OffsetStep;
 import io.ottla.broker.provision.offset.RefusedChangeException;
 import io.ottla.broker.provision.offset.Reset;
+import io.ottla.broker.provision.offset.ResetRisks;
 import io.ottla.broker.provision.offset.ResetTarget;
 import io.ottla.broker.text.Times;
 import io.ottla.storage.TopicPartition;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Resets and deletes groups without members, by the rules of the console. */
@@ -38,13 +38,12 @@ public record GroupChanges(CommandClient client, ClientClock clock, Outcome outc
             return;
         }
         require(reset.group(), GroupRight.READ, "a reset");
-        explain(reset, target);
-        if (scope.topics().isEmpty()) {
-            named(rewoundRepartitions(groupId, reset))
-                    .map(names -> "without --topic, the application also rereads its own output in " + names
-                            + ", and so processes those records twice")
-                    .ifPresent(outcome::harm);
-        }
+        ResetRisks risks = ResetRisks.of(reset, scope, target, clock.nowMs());
+        explain(reset, target, risks);
+        named(risks.rewoundRepartitions())
+                .map(names -> "without --topic, the application also rereads its own output in " + names
+                        + ", and so processes those records twice")
+                .ifPresent(outcome::harm);
         if (!outcome.isSuccess()) {
             return;
         }
@@ -68,24 +67,13 @@ public record GroupChanges(CommandClient client, ClientClock clock, Outcome outc
         }
     }
 
-    /** A Kafka Streams application writes its rewound input to its repartition topics again. */
-    private static List<TopicPartition> rewoundRepartitions(String groupId, Reset reset) {
-        Pattern own = Pattern.compile(
-                Pattern.quote(groupId) + "-.*-(repartition|subscription-(registration|response)-topic)");
-        return reset.steps().stream()
-                .filter(step -> step.to() < step.from())
-                .map(OffsetStep::partition)
-                .filter(partition -> own.matcher(partition.topic()).matches())
-                .toList();
-    }
-
     /** Says where the reset does not give what its user may expect. */
-    private void explain(Reset reset, ResetTarget target) {
+    private void explain(Reset reset, ResetTarget target, ResetRisks risks) {
         List<TopicPartition> outside = List.copyOf(reset.outside());
         switch (target.kind()) {
             case EARLIEST, LATEST -> {}
             case OFFSET ->
-                named(outside)
+                named(risks.lackingOffset())
                         .map(names -> "the offset " + target.value() + " is outside " + names
                                 + ", where the group goes to the nearest end of the log")
                         .ifPresent(outcome::harm);
@@ -95,7 +83,7 @@ public record GroupChanges(CommandClient client, ClientClock clock, Outcome outc
                         .ifPresent(outcome::note);
             case TIME -> {
                 String time = Times.shown(target.value(), ZoneId.systemDefault());
-                if (target.value() > clock.nowMs() && !outside.isEmpty()) {
+                if (risks.isToFutureTime()) {
                     outcome.harm("the time " + time + " is in the future, so the group skips all records before it");
                 } else {
                     outcome.note("the time is " + time);
@@ -177,7 +165,10 @@ public record GroupChanges(CommandClient client, ClientClock clock, Outcome outc
                 + (repeated > 0 ? "; it reads up to " + Words.some(repeated, "record") + " again" : "");
     }
 
-    /** All groups are checked before the first is deleted. */
+    /**
+     * All groups are checked before the first is deleted. A coordinator gives no sign of the offsets in topics that the
+     * user may not describe, so only the messages can mention those offsets.
+     */
     public void delete(List<String> groupIds) throws IOException, InterruptedException {
         List<IdleGroup> groups = new ArrayList<>();
         for (String id : groupIds) {
@@ -186,7 +177,11 @@ public record GroupChanges(CommandClient client, ClientClock clock, Outcome outc
             int partitions = patiently(group::offsets).size();
             if (partitions > 0) {
                 outcome.harm("the group " + id + " loses its offsets in " + Words.some(partitions, "partition")
-                        + ", so its next consumers skip records or read them again");
+                        + " and in any topics that you may not describe, so its next consumers skip records or read"
+                        + " them again");
+            } else {
+                outcome.note("the group " + id + " shows no offsets, but a deletion also removes any offsets in topics"
+                        + " that you may not describe");
             }
             groups.add(group);
         }

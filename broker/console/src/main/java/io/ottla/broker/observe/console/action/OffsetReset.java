@@ -2,14 +2,17 @@ package io.ottla.broker.observe.console.action;
 
 import io.ottla.broker.observe.console.request.Fields;
 import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.provision.offset.OffsetStep;
 import io.ottla.broker.provision.offset.Reset;
+import io.ottla.broker.provision.offset.ResetRisks;
 import io.ottla.broker.provision.offset.ResetTarget;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,17 +35,42 @@ record OffsetReset(ClusterClient client, String groupId) implements Action {
         var scope = new Reset.Scope(
                 wish.has("topic") ? List.of(wish.text("topic")) : List.of(),
                 wish.has("partition") ? Set.of(partitionIn(wish)) : Set.of());
-        Reset reset = Reset.plan(client, groupId, scope, targetIn(wish));
+        ResetTarget target = targetIn(wish);
+        Reset reset = Reset.plan(client, groupId, scope, target);
         if (reset.steps().isEmpty()) {
             throw Refusal.wrong(
                     "group " + groupId + " has no offsets here: name a topic, and a place other than a shift");
         }
         JsonObject plan = reset.toJson();
+        List<String> warnings = warningsOf(ResetRisks.of(reset, scope, target, ClientClock.REAL.nowMs()));
+        if (!warnings.isEmpty()) {
+            plan.putTexts("warnings", warnings);
+        }
         if (plan.toBytes().length > PLAN_BYTES_MAX) {
             throw Refusal.wrong(
                     reset.steps().size() + " partitions are too many for one reset: name a topic or a partition");
         }
         return plan;
+    }
+
+    private static List<String> warningsOf(ResetRisks risks) {
+        List<String> warnings = new ArrayList<>();
+        if (risks.isToFutureTime()) {
+            warnings.add("This time is in the future, so the group skips all records before it.");
+        }
+        if (!risks.lackingOffset().isEmpty()) {
+            warnings.add("This offset is outside the log of " + named(risks.lackingOffset())
+                    + ", where the group goes to the nearest end of the log.");
+        }
+        if (!risks.rewoundRepartitions().isEmpty()) {
+            warnings.add("The application also rereads its own output in " + named(risks.rewoundRepartitions())
+                    + ", and so processes those records twice. To avoid that, reset each input topic by its name.");
+        }
+        return warnings;
+    }
+
+    private static String named(List<TopicPartition> partitions) {
+        return partitions.getFirst() + (partitions.size() > 1 ? " and " + (partitions.size() - 1) + " more" : "");
     }
 
     private static int partitionIn(Fields fields) throws Refusal {
@@ -70,7 +98,7 @@ record OffsetReset(ClusterClient client, String groupId) implements Action {
         if (!groupId.equals(plan.textOrNull("group"))) {
             throw Refusal.wrong("the body must be the response to a preview for group " + groupId);
         }
-        plan.allow("group", "offsets", Actions.APPLIED);
+        plan.allow("group", "offsets", "warnings", Actions.APPLIED);
         Map<TopicPartition, OffsetStep> steps = new TreeMap<>();
         for (Fields row : plan.objects("offsets")) {
             OffsetStep step = stepIn(row);
