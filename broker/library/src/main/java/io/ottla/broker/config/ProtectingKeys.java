@@ -115,6 +115,11 @@ final class ProtectingKeys {
         checkLogins();
     }
 
+    /** True if this node could let more clients in, or give them more rights, without this key. */
+    boolean restrictsAccess(String key) {
+        return matters(key) && !GRANTING.contains(key);
+    }
+
     private boolean matters(String key) {
         return isOf(OF_RIGHTS, key)
                 || (isOf(OF_LOGINS, key) && !listeners.arePlain())

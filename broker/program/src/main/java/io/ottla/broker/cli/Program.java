@@ -14,6 +14,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,13 +100,17 @@ final class Program {
     private Outcome start(CommandLineModel.Request.Start request, Instant since) {
         StartOptions options = request.options();
         Settings settings;
+        List<String> warnings = new ArrayList<>();
         try {
-            settings = options.settings(environment);
+            settings = options.settingsOfNode(environment, warnings);
         } catch (SettingsException e) {
             err.println("ottla: " + e.getMessage());
             return new Outcome.Done(ExitCode.WRONG_USE);
         }
         Logger log = LoggerFactory.getLogger(Program.class);
+        for (String warning : warnings) {
+            log.warn(warning);
+        }
         try {
             settings.storage().logDirs().forEach(FolderKinds::checkForBroker);
             EmptyData.moveIfNeeded(

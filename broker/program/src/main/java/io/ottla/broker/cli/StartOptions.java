@@ -1,5 +1,6 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.config.DroppedKeys;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.GivenKeys;
 import io.ottla.broker.config.KafkaVariables;
@@ -7,6 +8,7 @@ import io.ottla.broker.config.PropertiesFile;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,11 +37,55 @@ record StartOptions(
     private static final Set<String> DATA_FOLDERS = Set.of("log.dirs", "log.dir");
 
     /**
+     * The keys of the files and the variables.
+     *
+     * @param dropped the keys of {@code environment} that neither apply nor are set by another source
+     * @param listenersOfFallback the value of {@code listeners} in {@code environment}; empty if it has none
+     */
+    private record Sources(Settings.Builder builder, GivenKeys dropped, String listenersOfFallback) {}
+
+    /**
      * @param variables the environment of the process
      * @throws SettingsException when the settings are invalid
      */
     Settings settings(Map<String, String> variables) {
-        Settings.Builder builder = environment.isPresent() ? byVariables(variables) : byFile();
+        return settings(variables, sources(variables));
+    }
+
+    /**
+     * As {@link #settings}, for a node that is about to start.
+     *
+     * @param warnings gets a line for each kind of setting that the node does not use
+     * @throws SettingsException also when the node would not use a key of {@code environment} that restricts access
+     */
+    Settings settingsOfNode(Map<String, String> variables, List<String> warnings) {
+        Sources sources = sources(variables);
+        Settings settings = settings(variables, sources);
+        List<String> missed =
+                sources.dropped().values().isEmpty() ? List.of() : new DroppedKeys(sources.dropped(), settings).check();
+        if (!missed.isEmpty()) {
+            warnings.add(environment.orElseThrow() + " is only a fallback, since a variable or --config sets a key."
+                    + " To use its keys " + String.join(", ", missed) + ", give the file to --config too");
+        }
+        // An image has a controller listener ready for the containers that name a quorum.
+        if (!settings.controller().quorum().isOpen()
+                && !settings.network().controllerListeners().isEmpty()
+                && !sources.listenersOfFallback()
+                        .equals(settings.configs().given().get("listeners"))) {
+            warnings.add("the listener "
+                    + settings.network().controllerListeners().getFirst().name()
+                    + " stays closed, since the settings name no quorum; to open it, set"
+                    + " controller.quorum.bootstrap.servers to its address");
+        }
+        return settings;
+    }
+
+    private Sources sources(Map<String, String> variables) {
+        return environment.isPresent() ? byVariables(variables) : new Sources(byFile(), GivenKeys.of(Map.of()), "");
+    }
+
+    private Settings settings(Map<String, String> variables, Sources sources) {
+        Settings.Builder builder = sources.builder();
         data.ifPresent(builder::data);
         listen.ifPresent(address -> builder.listen(address.host(), address.port()));
         return builder.given(GivenKeys.of(set)).environment(variables).build();
@@ -64,16 +110,19 @@ record StartOptions(
         return Settings.builder(keys);
     }
 
-    private Settings.Builder byVariables(Map<String, String> variables) {
+    private Sources byVariables(Map<String, String> variables) {
         GivenKeys ofProcess = KafkaVariables.read(variables);
         Optional<GivenKeys> mounted = config.map(PropertiesFile::read);
         GivenKeys fallback = PropertiesFile.read(environment.orElseThrow());
         boolean anythingGiven = ofProcess.tellAnything()
                 || mounted.filter(GivenKeys::tellAnything).isPresent();
         Settings.Builder builder = Settings.builder(Map.of());
+        Set<String> dropped = new HashSet<>();
         if (!anythingGiven || fallback.byVariables()) {
             builder.given(fallback);
         } else {
+            dropped.addAll(fallback.values().keySet());
+            dropped.removeAll(DATA_FOLDERS);
             // Kafka's default folder may be on no volume. Its data would then be lost with the container.
             builder.given(fallback.only(DATA_FOLDERS));
             if (!hasAddresses(ofProcess)
@@ -81,10 +130,19 @@ record StartOptions(
                     && mounted.filter(StartOptions::hasAddresses).isEmpty()) {
                 // Without these addresses, clients would get an address that works only inside the container.
                 builder.given(fallback.only(ADDRESSES));
+                dropped.removeAll(ADDRESSES);
             }
         }
         mounted.ifPresent(builder::given);
-        return builder.given(ofProcess);
+        mounted.ifPresent(keys -> dropped.removeAll(keys.values().keySet()));
+        // The listeners that follow from KAFKA_ADVERTISED_LISTENERS have no place, since nobody has set them.
+        dropped.removeAll(ofProcess.places().keySet());
+        dropped.removeAll(set.keySet());
+        listen.ifPresent(address -> dropped.remove("listeners"));
+        return new Sources(
+                builder.given(ofProcess),
+                fallback.only(dropped),
+                fallback.values().getOrDefault("listeners", ""));
     }
 
     /** True if these keys need no addresses from the image. Keys with {@code process.roles} describe a whole node. */
