@@ -31,6 +31,7 @@ import io.ottla.broker.peer.client.NodeClient;
 import io.ottla.controller.Controller;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.dirs.LogDirs;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -144,7 +145,7 @@ final class BrokerRole {
      * @param quorum the way to the active controller, if that may be another node
      */
     void serve(Controller controller, TopicsImage beforeStop, Optional<QuorumEndpoint> quorum)
-            throws TimeoutException, InterruptedException {
+            throws IOException, TimeoutException, InterruptedException {
         ControllerAccess cluster = new ControllerAccess(controller, quorum.map(QuorumEndpoint::link), beforeStop);
         quorum.ifPresent(endpoint -> stalls.tellOthersOn(endpoint.loop()));
         parts.forEach(part -> part.follow(cluster));
@@ -168,6 +169,7 @@ final class BrokerRole {
         node.parts().addGracePeriod("The redirection of clients", () -> membership.redirectClients(cluster));
         node.parts().add("The leaderships", () -> membership.leaveIfOthersAreActive(cluster));
 
+        network.awaitStoredTls();
         folders.sendAll();
         node.progress().complete();
         parts.forEach(BrokerPart::begin);

@@ -113,6 +113,15 @@ final class NetworkWiring implements BrokerPart {
         node.parts().add("The connections", server::close);
     }
 
+    /** Waits until the listeners have their dynamic TLS settings. Called once the broker has joined its cluster. */
+    void awaitStoredTls() throws IOException, InterruptedException {
+        if (tls.isPresent()) {
+            for (ListenAddress listener : wanted) {
+                tls.get().awaitSettings(listener.name());
+            }
+        }
+    }
+
     @Override
     public void begin() {
         server.accept();

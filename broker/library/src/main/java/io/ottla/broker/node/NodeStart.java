@@ -86,6 +86,9 @@ public final class NodeStart {
 
     private Optional<PortSecurity> consoleSecurity = Optional.empty();
 
+    /** Empty if the node uses no TLS. */
+    private Optional<StoredTls> storedTls = Optional.empty();
+
     /** Empty if the settings name no plug-in. */
     private Optional<PluginWiring> plugins = Optional.empty();
 
@@ -176,7 +179,7 @@ public final class NodeStart {
         if (broker.isEmpty() || !dirs.online().contains(dirs.metadataDir())) {
             dirs.metadataDir().noteRecovered();
         }
-        secure(controller, tls);
+        secure(controller);
         if (broker.isPresent()) {
             broker.get().serve(controller, beforeStop, quorum);
             ClusterFolder.warnOfMissingUsers(settings, controller.image().security());
@@ -339,13 +342,9 @@ public final class NodeStart {
     }
 
     /** Lets TLS follow the cluster's configuration, and waits for an authorizer that is a plug-in. */
-    private void secure(Controller controller, Optional<TlsEndpoints> tls)
-            throws TimeoutException, InterruptedException {
-        if (tls.isPresent()) {
-            controller.addListener(new OwnConfigsListener(
-                    settings.configs(),
-                    node.id(),
-                    configs -> tls.get().follow(listener -> settings.tls(listener, configs))));
+    private void secure(Controller controller) throws TimeoutException, InterruptedException {
+        if (storedTls.isPresent()) {
+            controller.addListener(storedTls.get());
         }
         if (plugins.isPresent()) {
             plugins.get().awaitAuthorizer();
@@ -367,6 +366,7 @@ public final class NodeStart {
         TlsEndpoints opened = TlsEndpoints.open(used);
         node.parts().add("The certificates", opened::close);
         opened.follow(listener -> settings.tls(listener, settings.configs()));
+        storedTls = Optional.of(new StoredTls(settings, opened));
         return Optional.of(opened);
     }
 
@@ -382,7 +382,8 @@ public final class NodeStart {
         return Optional.of(opened);
     }
 
-    private Controller openController(LogDirs dirs, Disk disk, Optional<QuorumEndpoint> quorum) throws IOException {
+    private Controller openController(LogDirs dirs, Disk disk, Optional<QuorumEndpoint> quorum)
+            throws IOException, InterruptedException {
         if (jmx.isPresent()) {
             jmx.get().watch(quorum, broker, dirs);
         }
@@ -414,7 +415,13 @@ public final class NodeStart {
                                 controller, environment, quorum.get().network(controller.clusterId(), self), copy -> {
                                     beforeStop = copy.topics();
                                     quorum.get().begin(copy);
+                                    if (storedTls.isPresent()) {
+                                        storedTls.get().begin(copy);
+                                    }
                                 }));
+        if (storedTls.isPresent()) {
+            storedTls.get().awaitControllerListeners();
+        }
         quorum.get().serve(opened);
         if (settings.node().isController()) {
             quorum.get().register(controller, Ids.random(node.random()));

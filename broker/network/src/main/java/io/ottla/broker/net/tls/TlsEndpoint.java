@@ -241,6 +241,18 @@ public final class TlsEndpoint {
         OwnCertificates.checkChange(context, TlsContext.of(settings, TlsContext.Files.read(settings)), Instant.now());
     }
 
+    /** Returns the reason if the listener keeps older settings, which may accept clients that the wanted ones refuse. */
+    Optional<String> whyTooOpen() {
+        try {
+            if (complaint.isEmpty() || !wanted.get().mayRefuseClientsOf(context.settings())) {
+                return Optional.empty();
+            }
+        } catch (RuntimeException unreadable) {
+            // The wanted settings may be the stricter ones.
+        }
+        return Optional.of(complaint);
+    }
+
     private void replace(TlsContext successor, Instant now) throws TlsException {
         List<Flaw> flaws = OwnCertificates.checkChange(context, successor, now);
         context = successor;

@@ -8,10 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
@@ -22,6 +24,7 @@ import java.util.function.Function;
  */
 public final class TlsEndpoints implements AutoCloseable {
     private static final long LOOK_INTERVAL_MS = 2_000;
+    private static final long FIRST_LOOK_MS_MAX = 120_000;
 
     private final Map<String, TlsEndpoint> byListener = new LinkedHashMap<>();
     private final List<HandshakeThreads> handshakes = new ArrayList<>();
@@ -99,6 +102,31 @@ public final class TlsEndpoints implements AutoCloseable {
             stores.execute(() -> byListener.forEach((name, endpoint) -> endpoint.follow(() -> settings.apply(name))));
         } catch (RejectedExecutionException closed) {
             // The node stops, and needs no other certificates.
+        }
+    }
+
+    /**
+     * Waits until a listener has tried the settings of the last {@link #follow}. Called before the listener accepts its
+     * first connection, since a connection keeps its rights for as long as it is open.
+     *
+     * @throws TlsException when the listener cannot use these settings, and may so accept clients that they refuse
+     */
+    public void awaitSettings(String listener) throws TlsException, InterruptedException {
+        TlsEndpoint endpoint = byListener.get(listener);
+        if (endpoint == null) {
+            return;
+        }
+        Optional<String> problem;
+        try {
+            problem = stores.submit(endpoint::whyTooOpen).get(FIRST_LOOK_MS_MAX, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            problem = Optional.of("the key store or the trust store cannot be read (" + e + ")");
+        }
+        if (problem.isPresent()) {
+            throw new TlsException("listener " + listener + " cannot use its dynamic settings, and would accept clients"
+                    + " that they refuse: " + problem.get()
+                    + ". Repair that, or give ssl.client.auth and the trust store"
+                    + " their dynamic values in the configuration file");
         }
     }
 

@@ -25,6 +25,14 @@ public record TlsSettings(
         String endpointIdentification,
         OwnCertificate ownCertificate) {
 
+    /** True if these settings may refuse a client that the other settings accept. */
+    public boolean mayRefuseClientsOf(TlsSettings other) {
+        return (clientAuth == ClientAuth.REQUIRED && other.clientAuth != ClientAuth.REQUIRED)
+                || (clientAuth != ClientAuth.NONE
+                        && other.clientAuth != ClientAuth.NONE
+                        && !trusted.equals(other.trusted));
+    }
+
     /**
      * A key store or trust store: either a file or text in the settings.
      *
