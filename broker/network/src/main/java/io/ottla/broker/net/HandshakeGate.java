@@ -52,6 +52,10 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
     }
 
     private void begin() {
+        if (tls.hasExpiredCertificate(encryption.session())) {
+            refuseCertificate("its certificate has expired since the handshake of its TLS session");
+            return;
+        }
         // A principal builder reads the certificates from there.
         connection.info().attachments().get(SSLSession.class, encryption::session);
         if (connection.mustLogIn()) {
@@ -68,10 +72,14 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
                         .put(CertificateHandover.class, new CertificateHandover(tls, connection));
             }
         } else {
-            isOver = true;
-            connection.refuseStranger(Cause.CLIENT_CERTIFICATE, CertificateHandover.NO_RULE);
-            connection.closeNow();
+            refuseCertificate(CertificateHandover.NO_RULE);
         }
+    }
+
+    private void refuseCertificate(String why) {
+        isOver = true;
+        connection.refuseStranger(Cause.CLIENT_CERTIFICATE, why);
+        connection.closeNow();
     }
 
     private void refuse(ChannelHandlerContext context, Throwable cause) {

@@ -185,13 +185,32 @@ public final class TlsEndpoint {
     }
 
     /**
-     * Checks the certificates of an earlier handshake again. Not for an I/O loop.
+     * Checks the certificates of an earlier handshake again. Too slow for each connection of an I/O loop.
      *
      * @throws CertificateException if the listener would refuse these certificates in a new handshake
      */
     public void checkTrusted(SSLSession client) throws CertificateException, SSLPeerUnverifiedException {
         Certificate[] chain = client.getPeerCertificates();
         context.checkTrustedAsClient(Arrays.copyOf(chain, chain.length, X509Certificate[].class));
+    }
+
+    /**
+     * Tells if a client has resumed a TLS session whose certificate has expired since its handshake. Asks the trust store
+     * only after the end date, since Java accepts an expired certificate that is itself in the trust store.
+     */
+    public boolean hasExpiredCertificate(SSLSession client) {
+        try {
+            if (clientAuth() != TlsSettings.ClientAuth.NONE
+                    && client.getPeerCertificates()[0] instanceof X509Certificate shown
+                    && shown.getNotAfter().toInstant().isBefore(Instant.now())) {
+                checkTrusted(client);
+            }
+            return false;
+        } catch (SSLPeerUnverifiedException withoutCertificate) {
+            return false;
+        } catch (CertificateException refused) {
+            return true;
+        }
     }
 
     TlsContext context() {
