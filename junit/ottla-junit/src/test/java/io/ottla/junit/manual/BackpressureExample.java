@@ -1,10 +1,10 @@
 package io.ottla.junit.manual;
 
 import java.time.Duration;
-import java.util.Queue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.producer.Producer;
@@ -22,7 +22,7 @@ final class BackpressureExample {
         Future<?> work = worker.submit(() -> records.forEach(handler::handle));
         consumer.pause(consumer.assignment());
         while (!work.isDone()) {
-            // A rebalance brings partitions that are not paused. Their records must come again later.
+            // After a rebalance, newly assigned partitions return records. Rewind and pause those partitions.
             ConsumerRecords<String, String> early = consumer.poll(Duration.ofMillis(100));
             for (TopicPartition partition : early.partitions()) {
                 consumer.seek(partition, early.records(partition).getFirst().offset());
@@ -30,14 +30,14 @@ final class BackpressureExample {
             consumer.pause(early.partitions());
         }
         work.get();
-        consumer.commitSync(records.nextOffsets());
+        consumer.commitSync();
         consumer.resume(consumer.paused());
     }
 
-    static void sendClick(Producer<String, String> producer, String click, Queue<Exception> failures) {
+    static void sendClick(Producer<String, String> producer, String click, BiConsumer<String, Exception> onFailure) {
         producer.send(new ProducerRecord<>("clicks", click), (metadata, failure) -> {
             if (failure != null) {
-                failures.add(failure);
+                onFailure.accept(click, failure);
             }
         });
     }

@@ -70,7 +70,7 @@ class BackpressureTest {
 
         // The first sends may fail too, while the producer still asks for the topic's partitions.
         while (failures.stream().noneMatch(BufferExhaustedException.class::isInstance)) {
-            BackpressureExample.sendClick(producer, "x".repeat(10_000), failures);
+            BackpressureExample.sendClick(producer, "x".repeat(10_000), (click, failure) -> failures.add(failure));
         }
 
         slowBroker.awaitHit();

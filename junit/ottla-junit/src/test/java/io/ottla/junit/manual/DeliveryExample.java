@@ -4,6 +4,7 @@ import static io.ottla.junit.manual.ClientsExample.producerSettings;
 
 import java.time.Duration;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -23,6 +24,14 @@ final class DeliveryExample {
         consumer.commitSync();
     }
 
+    static void runUntilStopped(Consumer<String, String> consumer, Handler handler, AtomicBoolean isStopping) {
+        try (consumer) {
+            while (!isStopping.get()) {
+                atLeastOnce(consumer, handler);
+            }
+        }
+    }
+
     static void atMostOnce(Consumer<String, String> consumer, Handler handler) {
         ConsumerRecords<String, String> records = consumer.poll(Duration.ofSeconds(1));
         consumer.commitSync();
@@ -33,7 +42,13 @@ final class DeliveryExample {
         Properties settings = producerSettings(bootstrapServers);
         settings.put("transactional.id", "billing-" + instance);
         Producer<String, String> producer = new KafkaProducer<>(settings);
-        producer.initTransactions();
+        try {
+            producer.initTransactions();
+        } catch (RuntimeException failure) {
+            // An open producer would keep trying, and could later lock out the producer that replaces it.
+            producer.close(Duration.ZERO);
+            throw failure;
+        }
         return producer;
     }
 

@@ -8,6 +8,7 @@ import io.ottla.junit.BootstrapServers;
 import io.ottla.junit.OttlaTest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
@@ -52,6 +53,18 @@ class DeliveryTest {
         crashAndTakeOver(DeliveryExample::atLeastOnce);
 
         assertThat(handled).containsExactly("apple", "apple", "pear", "plum", "last");
+    }
+
+    @Test
+    void aStoppedLoopCommitsItsTurnAndClosesItsConsumer(OttlaControl kafka) {
+        AtomicBoolean isStopping = new AtomicBoolean();
+        Consumer<String, String> consumer = join();
+
+        DeliveryExample.runUntilStopped(
+                consumer, record -> isStopping.set(record.value().equals("plum")), isStopping);
+
+        kafka.group("billing").awaitCaughtUp();
+        assertThatThrownBy(consumer::assignment).hasMessageContaining("closed");
     }
 
     @Test

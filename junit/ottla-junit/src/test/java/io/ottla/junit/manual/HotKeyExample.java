@@ -15,6 +15,6 @@ final class HotKeyExample {
     }
 
     static String customerOf(String saltedKey) {
-        return saltedKey.substring(0, saltedKey.lastIndexOf('#'));
+        return saltedKey.replaceFirst("#[0-9]+$", "");
     }
 }

@@ -56,6 +56,11 @@ class KeysTest {
         assertThat(partitions).hasSizeGreaterThan(2);
     }
 
+    @Test
+    void aKeyFromBeforeTheSaltingStillNamesItsCustomer() {
+        assertThat(HotKeyExample.customerOf("customer-17")).isEqualTo("customer-17");
+    }
+
     private static int partitionOf(Producer<String, String> producer, String key) throws Exception {
         return ClientsExample.sendOrder(producer, key, "an event").partition();
     }

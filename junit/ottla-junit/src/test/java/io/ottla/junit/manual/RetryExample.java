@@ -19,7 +19,7 @@ final class RetryExample {
         for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofSeconds(1))) {
             try {
                 handler.handle(record);
-            } catch (RuntimeException failure) {
+            } catch (BadRecordException failure) {
                 producer.send(retryOrDeadLetter(record, failure)).get();
             }
         }
@@ -27,14 +27,17 @@ final class RetryExample {
     }
 
     static ProducerRecord<String, String> retryOrDeadLetter(ConsumerRecord<String, String> record, Exception failure) {
-        Header former = record.headers().lastHeader("attempts");
+        // In another topic, a header with this name would be the sender's own.
+        boolean isRetry = record.topic().startsWith("billing-retry");
+        Header former = isRetry ? record.headers().lastHeader("attempts") : null;
         int attempts = former == null ? 1 : Integer.parseInt(new String(former.value(), UTF_8)) + 1;
         String topic = attempts < 3 ? "billing-retry" : "billing-dead";
         var copy = new ProducerRecord<>(topic, null, record.key(), record.value(), record.headers());
         copy.headers()
                 .remove("attempts")
                 .add("attempts", Integer.toString(attempts).getBytes(UTF_8));
-        copy.headers().remove("error").add("error", failure.toString().getBytes(UTF_8));
+        // An error may quote the whole value, which could make the copy too large.
+        copy.headers().remove("error").add("error", "%.500s".formatted(failure).getBytes(UTF_8));
         return copy;
     }
 }

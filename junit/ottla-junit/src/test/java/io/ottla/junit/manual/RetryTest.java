@@ -40,7 +40,7 @@ class RetryTest {
                     attempts.add(record.value());
                     boolean isFirstAttempt = record.topic().equals("orders");
                     if (record.value().equals("hopeless") || (record.value().equals("flaky") && isFirstAttempt)) {
-                        throw new IllegalStateException("no credit");
+                        throw new BadRecordException("no credit");
                     }
                 });
             }
@@ -55,7 +55,7 @@ class RetryTest {
             assertThat(letter.value()).isEqualTo("hopeless");
             assertThat(letter.headers())
                     .map(header -> header.key() + "=" + new String(header.value(), UTF_8))
-                    .containsExactly("attempts=3", "error=java.lang.IllegalStateException: no credit");
+                    .containsExactly("attempts=3", "error=" + new BadRecordException("no credit"));
         });
     }
 }
