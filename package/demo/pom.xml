@@ -25,7 +25,6 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams</artifactId>
-      <scope>provided</scope>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -92,18 +91,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${distribution}/demo</outputDirectory>
-            </configuration>
-          </execution>
-          <!-- The packages leave this folder out. -->
-          <execution>
-            <id>collect-streams</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeArtifactIds>kafka-streams</includeArtifactIds>
-              <outputDirectory>${distribution}/demo/streams</outputDirectory>
             </configuration>
           </execution>
           <execution>

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code ottla demo --surge} in an installation with the files of a package, which lack Kafka Streams. */
+/** {@code ottla demo --surge} in an installation with the files of a package. */
 @Tag("long")
 class SurgeDemoTest {
     private static final Duration AT_MOST = Duration.ofMinutes(6);
@@ -22,7 +22,7 @@ class SurgeDemoTest {
 
     @Test
     void allChecksHoldAfterACrashAndAKill() {
-        ToolResult result = inPackage("CLASSPATH=$(echo \"$2\"/demo/streams/*.jar) \"$3/bin/ottla\" demo --surge");
+        ToolResult result = inPackage("\"$3/bin/ottla\" demo --surge");
 
         assertThat(result.exitCode()).as(result.toString()).isZero();
         assertThat(result.text())
@@ -32,14 +32,6 @@ class SurgeDemoTest {
                         "ok      each position was counted once: 2400 sent, 2400 counted",
                         "ok      each area and minute has the right price: 32 of 32",
                         "ok      no update of a price was repeated or skipped");
-    }
-
-    @Test
-    void withoutKafkaStreamsTheDemoNamesTheMissingJar() {
-        ToolResult result = inPackage("CLASSPATH= \"$3/bin/ottla\" demo --surge");
-
-        assertThat(result.exitCode()).as(result.toString()).isEqualTo(1);
-        assertThat(result.errors()).contains("org.apache.kafka:kafka-streams", "CLASSPATH");
     }
 
     /** Runs a command in which {@code $2} is the built distribution, and {@code $3} its copy as in a package. */

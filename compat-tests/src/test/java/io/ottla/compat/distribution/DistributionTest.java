@@ -41,8 +41,8 @@ class DistributionTest {
             "picocli");
 
     /** The jars in the folder {@code demo}. */
-    private static final List<String> NAMED_FOR_THE_DEMO =
-            List.of("ottla-demo", "kafka-clients", String.join("|", CODECS), "slf4j-api", "logback-(classic|core)");
+    private static final List<String> NAMED_FOR_THE_DEMO = List.of(
+            "ottla-demo", "kafka-(clients|streams)", String.join("|", CODECS), "slf4j-api", "logback-(classic|core)");
 
     /** The jars in the folder {@code tools}, for Kafka's command line tools. */
     private static final List<String> NAMED_FOR_THE_TOOLS = List.of(

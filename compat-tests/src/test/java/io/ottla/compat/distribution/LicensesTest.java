@@ -38,6 +38,7 @@ class LicensesTest {
         assertThat(textOf("logback-core")).contains("Eclipse Public License - v 2.0");
         assertThat(textOf("zstd-jni")).contains("Luben Karavelov", "Meta Platforms", "Redistributions in binary form");
         assertThat(textOf("kafka-clients")).contains("This product includes software developed at");
+        assertThat(textOf("kafka-streams")).contains("Version 2.0, January 2004", "code copied from Apache Hive");
         assertThat(textOf("ottla-schema-formats"))
                 .contains(
                         "Apache Avro\nCopyright",

@@ -48,11 +48,6 @@ final class SurgeShow {
     /** Starts three nodes, and runs the demo on them. Returns whether all checks hold. */
     static boolean play(Path launcher, long seed, PrintStream out)
             throws DemoException, IOException, ExecutionException, InterruptedException {
-        if (SurgeShow.class.getResource("/org/apache/kafka/streams/KafkaStreams.class") == null) {
-            throw new DemoException("--surge needs Kafka Streams, which Ottla's packages leave out. Get the jar of"
-                    + " org.apache.kafka:kafka-streams, in the version of demo/kafka-clients-*.jar, and name it in the"
-                    + " variable CLASSPATH");
-        }
         out.println("starting three nodes for this demo");
         try (OwnBroker cluster = OwnBroker.startCluster(launcher);
                 SurgeTopics topics = SurgeTopics.create(cluster.bootstrap())) {

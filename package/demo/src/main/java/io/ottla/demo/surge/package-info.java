@@ -6,7 +6,6 @@
  *            (key: driver)   new key: area ──► count in windows of 1 min   (key: area)
  * </pre>
  *
- * <p>Each position updates one price. So a position that is lost or counted twice shows in the prices. Only {@link
- * io.ottla.demo.surge.SurgeApplication} needs Kafka Streams, which Ottla's packages leave out.
+ * <p>Each position updates one price. So a position that is lost or counted twice shows in the prices.
  */
 package io.ottla.demo.surge;
