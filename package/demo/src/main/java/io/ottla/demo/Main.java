@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.KafkaException;
@@ -25,6 +26,8 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        // Kafka Streams numbers its processors with the digits of the locale, and then refuses Arabic digits.
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         System.exit(run(List.of(args)));
     }
 
