@@ -22,7 +22,9 @@ class SurgeDemoTest {
 
     @Test
     void allChecksHoldAfterACrashAndAKill() {
-        ToolResult result = inPackage("\"$3/bin/ottla\" demo --surge");
+        // This locale has other digits than ASCII.
+        ToolResult result =
+                inPackage("JAVA_TOOL_OPTIONS='-Duser.language=ar -Duser.country=EG' \"$3/bin/ottla\" demo --surge");
 
         assertThat(result.exitCode()).as(result.toString()).isZero();
         assertThat(result.text())

@@ -264,15 +264,15 @@ final class LocalCluster {
                 .collect(Collectors.joining(","));
         return """
             # Written by 'ottla cluster' at each start.
-            node.id=%d
+            node.id=%s
             process.roles=broker,controller
-            listeners=%s://%s,CONTROLLER://localhost:%d
+            listeners=%s://%s,CONTROLLER://localhost:%s
             controller.listener.names=CONTROLLER
             controller.quorum.voters=%s
             controller.quorum.auto.join.enable=true
             log.dirs=%s
-            default.replication.factor=%d
-            min.insync.replicas=%d
+            default.replication.factor=%s
+            min.insync.replicas=%s
             """.formatted(
                                 node.id(),
                                 certificates.isPresent() ? "SSL" : "PLAINTEXT",

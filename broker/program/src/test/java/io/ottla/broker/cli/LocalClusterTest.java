@@ -16,6 +16,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -62,6 +63,22 @@ class LocalClusterTest {
         cluster.prepare(false);
 
         assertThat(cluster.nodes().getFirst().settings()).content().contains("ottla.console.writes=all");
+    }
+
+    @Test
+    void settingsHaveAsciiDigitsInALocaleWithOtherDigits() throws IOException {
+        LocalCluster cluster = cluster(1);
+        Locale usual = Locale.getDefault(Locale.Category.FORMAT);
+        Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("ar-EG"));
+        try {
+            cluster.prepare(false);
+        } finally {
+            Locale.setDefault(Locale.Category.FORMAT, usual);
+        }
+
+        assertThat(cluster.nodes().getFirst().settings())
+                .content()
+                .contains("node.id=1", "CONTROLLER://localhost:29093", "replication.factor=1", "insync.replicas=1");
     }
 
     @Test

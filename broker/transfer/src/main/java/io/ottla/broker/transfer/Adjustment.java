@@ -21,7 +21,7 @@ public sealed interface Adjustment {
     default String text() {
         return switch (this) {
             case FewerReplicas fewer ->
-                "There is room for %d of %d replicas. 'ottla balance --replicas %2$d' adds the others later"
+                "There is room for %s of %s replicas. 'ottla balance --replicas %2$s' adds the others later"
                         .formatted(fewer.given(), fewer.wanted());
             case FewerInSync fewer -> "min.insync.replicas falls to " + fewer.given();
             case SettingDropped lost -> "Ottla cannot take " + lost.key() + "=" + lost.value() + ", which is left out";

@@ -120,7 +120,7 @@ final class SizeEmitter {
         }
         String arguments = scope.compact(field) + ", this." + field.name();
         return element instanceof Primitive primitive && primitive.isFixedSize()
-                ? "Sizes.fixedList(%s, %d)".formatted(arguments, primitive.fixedSize())
+                ? "Sizes.fixedList(%s, %s)".formatted(arguments, primitive.fixedSize())
                 : "Sizes.stringList(%s)".formatted(arguments);
     }
 
