@@ -30,10 +30,17 @@ public final class AtomicFile {
 
     /** Does the same as {@link #prepare} for content that is written in pieces. */
     public static void prepareBy(Disk disk, Path file, Content content) throws IOException {
+        prepareUnforced(disk, file, target -> {
+            content.writeTo(target);
+            target.force();
+        });
+    }
+
+    /** Like {@link #prepareBy}, without the fsync. The caller calls {@link #forcePrepared} before {@link #commit}. */
+    public static void prepareUnforced(Disk disk, Path file, Content content) throws IOException {
         try (DiskFile target = disk.open(unfinished(file), Disk.Mode.CREATE)) {
             target.truncate(0);
             content.writeTo(target);
-            target.force();
         } catch (ShortageException shortage) {
             // The unfinished file would only take up space.
             disk.delete(unfinished(file));
@@ -41,15 +48,28 @@ public final class AtomicFile {
         }
     }
 
+    public static void forcePrepared(Disk disk, Path file) throws IOException {
+        Fsync.ifPresent(disk, unfinished(file));
+    }
+
     /** The second half of {@link #replace}. */
     public static void commit(Disk disk, Path file) throws IOException {
+        commit(disk, file, FileSteps.AT_ONCE);
+    }
+
+    /** Adds the second half of {@link #replace} to {@code steps}. */
+    public static void commit(Disk disk, Path file, FileSteps steps) throws IOException {
+        steps.change(() -> putInPlace(disk, file));
+        steps.sync(() -> disk.forceDirectory(file.toAbsolutePath().getParent()));
+    }
+
+    private static void putInPlace(Disk disk, Path file) throws IOException {
         try {
             disk.rename(unfinished(file), file);
         } catch (ShortageException shortage) {
             disk.delete(unfinished(file));
             throw shortage;
         }
-        disk.forceDirectory(file.toAbsolutePath().getParent());
     }
 
     private static Path unfinished(Path file) {

@@ -3,6 +3,7 @@ package io.ottla.storage.segment;
 import io.ottla.storage.disk.AdvisedFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.FileSteps;
 import io.ottla.storage.disk.Fsync;
 import io.ottla.storage.disk.Sectors;
 import io.ottla.storage.segment.SegmentFileName.Kind;
@@ -221,9 +222,15 @@ final class LogFile {
      * Cuts the file to {@code sizeBytes}, and forces the new size to disk. Otherwise, a power failure could bring the
      * removed records back.
      */
-    void cut(long sizeBytes) throws IOException {
-        truncate(sizeBytes);
-        opened().force();
+    void cut(long sizeBytes, FileSteps steps) throws IOException {
+        PinnedFile file = opened();
+        BackgroundWrite.Step forceClosed = apart(Disk.Mode.WRITE, Fsync::once);
+        steps.change(() -> truncate(sizeBytes));
+        steps.sync(() -> {
+            if (!file.forceIfOpen()) {
+                forceClosed.run();
+            }
+        });
     }
 
     /** Closes the file as soon as nothing else has it pinned. The next use opens it again. */

@@ -1,6 +1,7 @@
 package io.ottla.storage.segment;
 
 import io.ottla.storage.Invariant;
+import io.ottla.storage.disk.FileSteps;
 import io.ottla.storage.disk.Sectors;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.retention.Retention;
@@ -454,18 +455,18 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
     public void cutOff(SegmentEnd end) throws IOException {
         Invariant.check(end.position() <= sizeBytes, "a cut shortens the segment", end.position(), sizeBytes);
         sizeBytes = end.position();
-        log.cut(sizeBytes);
+        log.cut(sizeBytes, FileSteps.AT_ONCE);
     }
 
     // Truncating and deleting.
 
-    /** Removes all batches that have an offset of {@code offset} or higher. */
-    public void truncateTo(long offset) throws IOException {
+    /** Removes all batches that have an offset of {@code offset} or higher. The files follow in {@code steps}. */
+    public void truncateTo(long offset, FileSteps steps) throws IOException {
         last = null;
         int newSize = positionOf(offset);
-        indexes.truncateTo(offset, newSize);
+        indexes.truncateTo(offset, newSize, steps);
         if (newSize < sizeBytes) {
-            log.cut(newSize);
+            log.cut(newSize, steps);
             sizeBytes = newSize;
         }
         if (sizeBytes == 0) {
@@ -480,6 +481,14 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         }
     }
 
+    /** Empties the segment in memory, and reads no file. {@link #beginAnew} must follow before the next append. */
+    public void forgetBatches() {
+        last = null;
+        indexes.forgetEntries();
+        sizeBytes = 0;
+        firstTimestamp = UNKNOWN;
+    }
+
     /** Gives the segment an empty {@code .log} file, after the former one was renamed. */
     public void beginAnew() throws IOException {
         close();
@@ -492,8 +501,8 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
 
     /** Removes what an interrupted write has left in the files after {@code endOffset}, where the log ends. */
     public void cutAfter(long endOffset) throws IOException {
-        truncateTo(endOffset);
-        log.cut(sizeBytes);
+        truncateTo(endOffset, FileSteps.AT_ONCE);
+        log.cut(sizeBytes, FileSteps.AT_ONCE);
     }
 
     /**

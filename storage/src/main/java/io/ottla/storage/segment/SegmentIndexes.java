@@ -1,6 +1,7 @@
 package io.ottla.storage.segment;
 
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FileSteps;
 import io.ottla.storage.disk.Fsync;
 import io.ottla.storage.segment.SegmentFileName.Kind;
 import io.ottla.wire.batch.RecordBatch;
@@ -270,11 +271,11 @@ final class SegmentIndexes {
      *
      * @param newSize how long the {@code .log} file will be
      */
-    void truncateTo(long offset, int newSize) throws IOException {
-        offsets.truncateTo(offsets.floor(offset - baseOffset - 1) + 1);
-        times.truncateTo(times.floorByValue(offset - baseOffset - 1) + 1);
+    void truncateTo(long offset, int newSize, FileSteps steps) throws IOException {
+        offsets.truncateTo(offsets.floor(offset - baseOffset - 1) + 1, steps);
+        times.truncateTo(times.floorByValue(offset - baseOffset - 1) + 1, steps);
         if (transactions != null) {
-            transactions.truncateTo(offset);
+            transactions.truncateTo(offset, steps);
         }
         countedFrom = countedFrom(newSize);
         hasSeenAllBatches = false;
@@ -305,11 +306,19 @@ final class SegmentIndexes {
         times.rewind();
         List<AbortedTransaction> aborted = transactions == null ? List.of() : transactions.readable();
         new TransactionIndex(transactionFile(), 0, 0).clear();
+        forgetEntries();
+        return aborted;
+    }
+
+    /** Removes all entries from memory only. {@link #rewind} must follow before the next entry. */
+    void forgetEntries() {
+        offsets.forgetEntries();
+        times.forgetEntries();
+        transactionFile().close();
         transactions = null;
         countedFrom = 0;
         hasSeenAllBatches = false;
         maxTimestamp = UNKNOWN;
-        return aborted;
     }
 
     void markDeleted(List<Path> marked) throws IOException {

@@ -1,6 +1,7 @@
 package io.ottla.storage.segment;
 
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FileSteps;
 import io.ottla.storage.disk.Fsync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -148,6 +149,11 @@ final class SparseIndex {
      */
     void rewind() throws IOException {
         file.openOrCreate();
+        forgetEntries();
+    }
+
+    /** Like {@link #rewind}, without a look at the file. */
+    void forgetEntries() {
         entries = 0;
         written = 0;
         release();
@@ -161,7 +167,7 @@ final class SparseIndex {
     }
 
     /** Removes all entries but the first {@code newEntries}. */
-    void truncateTo(int newEntries) throws IOException {
+    void truncateTo(int newEntries, FileSteps steps) throws IOException {
         if (newEntries >= entries) {
             return;
         }
@@ -169,7 +175,8 @@ final class SparseIndex {
         noteChanged();
         if (written > newEntries) {
             written = newEntries;
-            file.truncate(sizeInBytes());
+            long sizeBytes = sizeInBytes();
+            steps.change(() -> file.truncate(sizeBytes));
         }
         windowStart = Math.min(windowStart, newEntries);
     }

@@ -1,6 +1,7 @@
 package io.ottla.storage.segment;
 
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FileSteps;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -84,7 +85,7 @@ final class TransactionIndex {
     }
 
     /** Removes the transactions whose markers are at {@code offset} or later. */
-    void truncateTo(long offset) throws IOException {
+    void truncateTo(long offset, FileSteps steps) throws IOException {
         int[] removed = {0};
         int[] keptChecksum = {checksum};
         forEach(entryBefore(offset), transaction -> {
@@ -98,7 +99,7 @@ final class TransactionIndex {
             entries -= removed[0];
             checksum = entries == 0 ? 0 : keptChecksum[0];
             // No flush forces an empty index.
-            file.cut((long) entries * AbortedTransaction.SIZE);
+            file.cut((long) entries * AbortedTransaction.SIZE, steps);
         }
     }
 

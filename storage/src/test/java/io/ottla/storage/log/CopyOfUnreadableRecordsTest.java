@@ -83,6 +83,7 @@ class CopyOfUnreadableRecordsTest {
     private void finish(CutTask task) {
         task.run(bed.disk);
         bed.log.cuts().finish(task, bed.nowMs);
+        bed.log.cuts().complete();
     }
 
     private void refuseReads(int count) {

@@ -86,6 +86,7 @@ class JournalTest {
                 CutTask task = logs.log.cuts().begin(1, CutFile.Reason.DIVERGED, logs.nowMs);
                 task.run(logs.disk);
                 logs.log.cuts().finish(task, logs.nowMs);
+                logs.log.cuts().complete();
             }
             case COMPACTION -> {
                 logs.log.roll(logs.nowMs);

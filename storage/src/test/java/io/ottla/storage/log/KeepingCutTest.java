@@ -9,6 +9,7 @@ import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.cut.CutTask;
 import io.ottla.storage.producer.AppendOrigin;
+import io.ottla.storage.segment.BackgroundWrite;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -45,6 +46,7 @@ class KeepingCutTest {
         CutTask task = bed.log.cuts().begin(offset, reason, bed.nowMs);
         task.run(bed.disk);
         bed.log.cuts().finish(task, bed.nowMs);
+        bed.log.cuts().complete();
     }
 
     private List<Long> kept() throws IOException {
@@ -75,6 +77,36 @@ class KeepingCutTest {
                         .mapToLong(CutFile::committedOffsets)
                         .sum())
                 .isEqualTo(Math.max(0, 9 - offset));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, DIVERGED", "4, DIVERGED", "11, DIVERGED", "0, REPAIR"})
+    void anAppendBetweenAnyTwoStepsNeverLiesAboveTruncatedRecords(int offset, CutFile.Reason reason)
+            throws IOException {
+        boolean wasUnderWay = true;
+        for (int syncs = 0; wasUnderWay; syncs++) {
+            fill(LogTestBed.simulated(syncs));
+            bed.log.health().watch(() -> {});
+            bed.log.write();
+            CutTask task = bed.log.cuts().begin(offset, reason, bed.nowMs);
+            task.run(bed.disk);
+            bed.log.cuts().finish(task, bed.nowMs);
+            for (int i = 0; i < syncs; i++) {
+                bed.log.cuts().advance(bed.nowMs).ifPresent(BackgroundWrite::run);
+            }
+            // This fsync still waits for a thread when the append comes.
+            wasUnderWay = bed.log.cuts().advance(bed.nowMs).isPresent();
+            assertThat(bed.readAll(0).keySet()).containsExactlyElementsOf(range(0, offset));
+            assertThat(bed.log.cuts().isUnderWay()).as("after a read").isEqualTo(wasUnderWay);
+
+            bed.append("new");
+            bed.log.flushes().flushAll();
+            bed.disk = bed.simulatedDisk().afterPowerLoss();
+            bed.open(0, offset, false);
+
+            assertThat(bed.readAll(0)).hasSize(offset + 1).containsEntry((long) offset, "new");
+            assertThat(kept()).containsExactlyInAnyOrderElementsOf(range(offset, RECORDS));
+        }
     }
 
     @Tag("full")

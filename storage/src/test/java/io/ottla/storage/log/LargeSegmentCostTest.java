@@ -32,7 +32,10 @@ class LargeSegmentCostTest {
         CutTask task = replica.log().cuts().begin(batches + 1, CutFile.Reason.DIVERGED, replica.bed.nowMs);
         task.run(replica.bed.disk);
 
-        DiskMeter.Cost cost = replica.meter.of(() -> replica.log().cuts().finish(task, replica.bed.nowMs));
+        DiskMeter.Cost cost = replica.meter.of(() -> {
+            replica.log().cuts().finish(task, replica.bed.nowMs);
+            replica.log().cuts().complete();
+        });
 
         assertThat(cost.readBytes()).isLessThan(400_000);
         assertThat(replica.log().producers().snapshot()).isEqualTo(before);
@@ -113,5 +116,6 @@ class LargeSegmentCostTest {
         assertThat(task.replay()).isPresent();
         task.run(replica.bed.disk);
         replica.log().cuts().finish(task, replica.bed.nowMs);
+        replica.log().cuts().complete();
     }
 }

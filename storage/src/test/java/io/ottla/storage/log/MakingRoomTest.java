@@ -92,6 +92,7 @@ class MakingRoomTest {
             task.run(bed.disk);
             fillAfter(point);
             bed.log.cuts().finish(task, bed.nowMs);
+            bed.log.cuts().complete();
             assertThat(bed.log.cuts().files()).hasSize(2);
             assertThat(bed.readAll(0)).hasSize(isCut ? 1 : 0);
         }

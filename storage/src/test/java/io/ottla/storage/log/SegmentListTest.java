@@ -227,6 +227,7 @@ class SegmentListTest {
         CutTask task = bed.log.cuts().begin(offset, CutFile.Reason.DIVERGED, bed.nowMs);
         task.run(bed.disk);
         bed.log.cuts().finish(task, bed.nowMs);
+        bed.log.cuts().complete();
     }
 
     private static LogTestBed withThreeSegmentsOfTwoRecords() {

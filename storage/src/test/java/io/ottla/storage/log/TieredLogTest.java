@@ -214,6 +214,7 @@ class TieredLogTest {
         CutTask cut = bed.log.cuts().begin(3, CutFile.Reason.REPAIR, bed.nowMs);
         cut.run(bed.disk);
         bed.log.cuts().finish(cut, bed.nowMs);
+        bed.log.cuts().complete();
         assertStarts(0, 0);
     }
 

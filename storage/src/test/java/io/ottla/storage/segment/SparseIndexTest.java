@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
+import io.ottla.storage.disk.FileSteps;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.segment.SegmentFileName.Kind;
 import java.io.IOException;
@@ -62,7 +63,7 @@ class SparseIndexTest {
         switch (random.nextInt(10)) {
             case 0 -> {
                 int to = random.nextInt(entries.size() + 1);
-                index.truncateTo(to);
+                index.truncateTo(to, FileSteps.AT_ONCE);
                 entries.subList(to, entries.size()).clear();
             }
             case 1 -> index.writePending();

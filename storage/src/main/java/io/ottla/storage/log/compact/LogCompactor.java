@@ -140,7 +140,9 @@ public final class LogCompactor {
 
     /** The part of the log that can be compacted, due or not; empty when the log cannot be compacted now. */
     public Optional<DirtyRange> dirtyRange(long nowMs) {
-        return guard.runRepeatable("checking if compaction is due for", () -> findDirtyRange(nowMs));
+        return log.isTruncating()
+                ? Optional.empty()
+                : guard.runRepeatable("checking if compaction is due for", () -> findDirtyRange(nowMs));
     }
 
     /**

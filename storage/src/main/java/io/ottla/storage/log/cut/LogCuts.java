@@ -3,12 +3,15 @@ package io.ottla.storage.log.cut;
 import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.CutFile;
+import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.compact.LogCompactor;
 import io.ottla.storage.log.read.ColdReads;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.ReplayTask;
+import io.ottla.storage.log.state.TruncationSteps;
+import io.ottla.storage.segment.BackgroundWrite;
 import io.ottla.storage.segment.BatchPlace;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.Damage;
@@ -32,6 +35,9 @@ import org.slf4j.Logger;
  *   3  finish         renames the later segments, the last one first, and then the copy
  *   4                 syncs the names, and truncates
  * </pre>
+ *
+ * <p>{@link #finish}, {@link #truncate}, {@link #restartAt} and {@link #continueAfter} change the log in memory, and wait
+ * for no fsync. The files follow as the caller calls {@link #advance}.
  *
  * <p>After a crash at any point, the log has no gap, and each record is in the log, in a cut file, or in both.
  */
@@ -205,26 +211,62 @@ public final class LogCuts {
     /** Cuts the log after the task has run. The caller must store the recovery point before it appends again. */
     public void finish(CutTask task, long nowMs) {
         Invariant.check(isCurrent(task), "a cut removes only the records that it has kept");
-        delete(task.spare(), nowMs);
-        guard.run("truncating", () -> {
-            cutter.truncation.leaveJournal();
-            cutter.truncation.dropEmptyEnd(nowMs);
-            for (CutTask.Piece piece : task.pieces().reversed()) {
-                keep(task, piece);
-            }
-            log.environment.disk().forceDirectory(log.folder);
-            return null;
-        });
+        LogGuard.Change keeping = () -> keep(task, log.truncationSteps(nowMs));
         if (removesAll(task.offset(), task.reason())) {
-            cutter.truncateFullyAndStartAt(Math.min(task.offset(), log.logStartOffset()), nowMs);
+            cutter.beginRestart(keeping, Math.min(task.offset(), log.logStartOffset()), nowMs);
         } else {
-            truncate(task, nowMs);
+            cutter.beginTruncation(keeping, task.offset(), task.replay(), nowMs);
         }
     }
 
     /** Cuts the log and keeps nothing. Of the task, only the replay needs to have run. */
     public void truncate(CutTask task, long nowMs) {
-        cutter.truncateTo(task.offset(), task.replay(), nowMs);
+        cutter.beginTruncation(() -> {}, task.offset(), task.replay(), nowMs);
+    }
+
+    /** Removes all records and keeps nothing. The next record gets {@code offset}. */
+    public void restartAt(long offset, long nowMs) {
+        cutter.beginRestart(() -> {}, offset, nowMs);
+    }
+
+    /** Like {@link #restartAt}, for a tiered log that is not busy. */
+    public void continueAfter(LogPast past, long nowMs) {
+        cutter.beginAfter(past, nowMs);
+    }
+
+    /** True until the files have followed the last truncation. */
+    public boolean isUnderWay() {
+        return log.isTruncating();
+    }
+
+    /**
+     * Changes the files up to the next fsync of a truncation. The caller runs the returned fsync on another thread, and
+     * then calls this method again. Empty when the truncation is on disk.
+     *
+     * @throws io.ottla.storage.log.Shortage when the call has to be repeated later
+     */
+    public Optional<BackgroundWrite> advance(long nowMs) {
+        return guard.advanceTruncation(nowMs);
+    }
+
+    /** Takes the place of {@link #advance}, and runs the fsyncs on the calling thread. */
+    public void complete() {
+        guard.completeTruncation();
+    }
+
+    private void keep(CutTask task, TruncationSteps steps) throws IOException {
+        cutter.truncation.leaveJournal(steps);
+        cutter.truncation.dropEmptyEnd(steps);
+        steps.change(() -> delete(task.spare(), steps.nowMs()));
+        for (CutTask.Piece piece : task.pieces().reversed()) {
+            steps.change(() -> keep(task, piece));
+            if (piece.isWholeSegment() && piece.baseOffset() <= task.offset()) {
+                LogSegment emptied = log.segments.get(log.segments.floor(piece.baseOffset()));
+                emptied.forgetBatches();
+                steps.change(() -> log.withRoom(emptied::beginAnew));
+            }
+        }
+        cutter.truncation.forceNames(steps);
     }
 
     private void keep(CutTask task, CutTask.Piece piece) throws IOException {
@@ -232,9 +274,6 @@ public final class LogCuts {
         Path source = piece.isWholeSegment() ? task.segmentOf(piece) : task.copyOf(piece);
         if (!piece.isWholeSegment() || disk.exists(source)) {
             log.withRoom(() -> rename(source, piece.file()));
-        }
-        if (piece.isWholeSegment() && piece.baseOffset() <= task.offset()) {
-            log.withRoom(log.segments.get(log.segments.floor(piece.baseOffset()))::beginAnew);
         }
     }
 

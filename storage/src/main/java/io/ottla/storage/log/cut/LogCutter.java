@@ -11,7 +11,8 @@ import java.util.Optional;
 
 /**
  * Truncates a log, and tells the parts that depend on its records. {@link LogCuts} and {@link LogRetention} work with
- * the same parts. Made for one call, on the log's thread.
+ * the same parts. The methods without an access modifier leave the files to the log's {@code TruncationSteps}, and the
+ * public methods wait for the files. Made for one call, on the log's thread.
  */
 public final class LogCutter {
     final LogState log;
@@ -38,12 +39,15 @@ public final class LogCutter {
 
     /** Removes all records from {@code offset} on. */
     public void truncateTo(long offset, long nowMs) {
-        truncateTo(offset, Optional.empty(), nowMs);
+        beginTruncation(() -> {}, offset, Optional.empty(), nowMs);
+        guard.completeTruncation();
     }
 
-    void truncateTo(long offset, Optional<ReplayTask> replay, long nowMs) {
+    /** @param keeping adds the steps that come before those of the truncation */
+    void beginTruncation(LogGuard.Change keeping, long offset, Optional<ReplayTask> replay, long nowMs) {
         guard.run("truncating", () -> {
             appender.write();
+            keeping.run();
             reader.forget();
             compactor.noteTruncated(offset);
             if (offset < log.logEndOffset()) {
@@ -59,11 +63,24 @@ public final class LogCutter {
 
     /** Removes all records. The next one gets {@code offset}. */
     public void truncateFullyAndStartAt(long offset, long nowMs) {
-        restartAt(offset, () -> truncation.restartAt(offset, nowMs));
+        beginRestart(() -> {}, offset, nowMs);
+        guard.completeTruncation();
+    }
+
+    void beginRestart(LogGuard.Change keeping, long offset, long nowMs) {
+        restartAt(offset, () -> {
+            keeping.run();
+            truncation.restartAt(offset, nowMs);
+        });
     }
 
     /** Removes all records, and goes on after {@code past}. */
     public void continueAfter(LogPast past, long nowMs) {
+        beginAfter(past, nowMs);
+        guard.completeTruncation();
+    }
+
+    void beginAfter(LogPast past, long nowMs) {
         guard.runRepeatable("truncating", () -> {
             truncation.prepare(past, nowMs);
             return null;

@@ -99,7 +99,9 @@ public final class LogRetention {
 
     /** Closes the active segment, unless batches are staged or the disk has no room for the next one. */
     public void rollIfIdle(long nowMs) {
-        guard.runRepeatable("rolling", () -> appender.rollAtEnd(nowMs));
+        if (!log.isTruncating()) {
+            guard.runRepeatable("rolling", () -> appender.rollAtEnd(nowMs));
+        }
     }
 
     /** True if one step cannot delete all segments before {@code offset}. */
@@ -115,6 +117,9 @@ public final class LogRetention {
     /** Batches that wait for a slow disk stay staged, even after a shortage. */
     private int run(Choice choice, long nowMs) {
         isStepFull = false;
+        if (log.isTruncating()) {
+            return 0;
+        }
         new LogCuts(cutter, coldReads).expire(nowMs);
         if (cutter.compactor.isRunning()) {
             // Deleting segments would cancel the compaction, and a large log might never be compacted. After the

@@ -3,6 +3,7 @@ package io.ottla.storage.log.cut;
 import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FileSteps;
 import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.LeaderEpochCheckpoint;
@@ -13,6 +14,7 @@ import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.ProducerReplay;
 import io.ottla.storage.log.state.ReplayTask;
+import io.ottla.storage.log.state.TruncationSteps;
 import io.ottla.storage.segment.LogSegment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +24,8 @@ import java.util.Optional;
 
 /**
  * Removes records from a log, at its start or at its end. Appended batches stay in memory until they are written. They
- * must be written or discarded before any call except {@link #startAt}. Used by one {@code PartitionLog}.
+ * must be written or discarded before any call except {@link #startAt}. A truncation changes the log in memory, and leaves
+ * the files to its {@link TruncationSteps}. Used by one {@code PartitionLog}.
  */
 public final class LogTruncation implements LogGuard.Undo {
 
@@ -62,18 +65,24 @@ public final class LogTruncation implements LogGuard.Undo {
             restartAt(Math.min(offset, log.logStartOffset()), nowMs);
             return;
         }
-        leaveJournal();
+        TruncationSteps steps = log.truncationSteps(nowMs);
+        leaveJournal(steps);
         log.noteChanged();
         List<LogSegment> later = log.segments.removeFrom(log.segments.floor(offset) + 1);
-        // The last segment goes first, so that a kill at any moment leaves no gap in the log.
-        delete(later.reversed(), nowMs);
-        log.snapshots.deleteAfter(offset);
+        if (!later.isEmpty()) {
+            steps.change(log.segmentList::listEnd);
+            log.segmentList.forceIn(steps);
+            deleteUnlisted(later, steps);
+        }
+        steps.change(() -> log.snapshots.deleteAfter(offset));
         if (!later.isEmpty()) {
             // The deletion must be on disk before the active segment is cut. Otherwise, a power failure could bring
             // back the later segments, with a gap before them.
-            forceNames();
+            forceNames(steps);
         }
-        log.segments.active().truncateTo(offset);
+        if (log.segments.active().sizeBytes() > 0) {
+            log.segments.active().truncateTo(offset, steps);
+        }
         log.noteTruncated(offset);
         log.epochs.endAt(offset);
         log.health.keepWithin(log.logStartOffset(), offset);
@@ -82,20 +91,24 @@ public final class LogTruncation implements LogGuard.Undo {
         }
         flusher.noteTruncated(offset);
         if (offset == log.logStartOffset()) {
-            log.markFiles.store(Mark.GAP_SOURCE);
+            steps.change(() -> log.markFiles.store(Mark.GAP_SOURCE));
         }
         log.producers.highWatermarkAdvanced(log.highWatermark());
     }
 
     /** Comes before each removal of records from the log's end. */
-    void leaveJournal() throws IOException {
-        flusher.leaveJournal(Long.MAX_VALUE);
+    void leaveJournal(FileSteps steps) throws IOException {
+        flusher.leaveJournal(Long.MAX_VALUE, steps);
     }
 
     /** Removes the last segment if the log ends where it begins. A crash in a cut would leave a gap before it. */
-    void dropEmptyEnd(long nowMs) throws IOException {
+    void dropEmptyEnd(TruncationSteps steps) throws IOException {
         if (log.segments.count() > 1 && log.segments.active().baseOffset() == log.logEndOffset()) {
-            delete(log.segments.removeFrom(log.segments.count() - 1), nowMs);
+            List<LogSegment> empty = log.segments.removeFrom(log.segments.count() - 1);
+            // A later step would also take the other removed segments off the list, before their records are kept.
+            log.segmentList.listEnd();
+            log.segmentList.forceIn(steps);
+            deleteUnlisted(empty, steps);
         }
     }
 
@@ -103,7 +116,7 @@ public final class LogTruncation implements LogGuard.Undo {
     public void takeBackUnwritten(long nowMs) throws IOException {
         try {
             // The cut forces the segment, and the journal must learn if that fails.
-            leaveJournal();
+            leaveJournal(FileSteps.AT_ONCE);
         } catch (OutOfFilesException passing) {
             // The mark can stay, since no entry has the bytes to cut.
         }
@@ -134,10 +147,11 @@ public final class LogTruncation implements LogGuard.Undo {
 
     /** Removes all records. The next one gets {@code offset}. */
     void restartAt(long offset, long nowMs) throws IOException {
-        removeAll(offset, nowMs);
-        beginAt(offset, nowMs);
-        log.snapshots.deleteWhere(snapshot -> true);
-        writeEmptySnapshot(offset);
+        TruncationSteps steps = log.truncationSteps(nowMs);
+        removeAll(offset, steps);
+        beginAt(offset, steps);
+        steps.change(() -> log.snapshots.deleteWhere(snapshot -> true));
+        steps.change(() -> writeEmptySnapshot(offset));
     }
 
     /** Writes the files for {@link #continueAfter}. After a shortage, the log is as it was. */
@@ -145,11 +159,11 @@ public final class LogTruncation implements LogGuard.Undo {
         Invariant.check(!flusher.isRunning(), "no flush writes older epochs over those of the past");
         Disk disk = log.environment.disk();
         try {
-            AtomicFile.prepare(
+            AtomicFile.prepareUnforced(
                     disk,
                     log.folder.resolve(LeaderEpochCheckpoint.FILE_NAME),
-                    LeaderEpochCheckpoint.encode(past.epochs()));
-            AtomicFile.prepareBy(disk, log.snapshots.path(past.endOffset()), past.producers()::writeTo);
+                    file -> file.write(0, LeaderEpochCheckpoint.encode(past.epochs())));
+            AtomicFile.prepareUnforced(disk, log.snapshots.path(past.endOffset()), past.producers()::writeTo);
         } catch (ShortageException shortage) {
             log.noteShortage(shortage, nowMs);
             throw shortage;
@@ -161,36 +175,50 @@ public final class LogTruncation implements LogGuard.Undo {
      * of the old records, or an empty log at the old start.
      */
     void continueAfter(LogPast past, long nowMs) throws IOException {
-        removeAll(past.logStartOffset(), nowMs);
-        log.snapshots.deleteWhere(snapshot -> true);
-        log.snapshots.commit(past.endOffset());
-        AtomicFile.commit(log.environment.disk(), log.folder.resolve(LeaderEpochCheckpoint.FILE_NAME));
+        TruncationSteps steps = log.truncationSteps(nowMs);
+        Disk disk = log.environment.disk();
+        Path epochFile = log.folder.resolve(LeaderEpochCheckpoint.FILE_NAME);
+        Path snapshotFile = log.snapshots.path(past.endOffset());
+        steps.sync(() -> {
+            AtomicFile.forcePrepared(disk, epochFile);
+            AtomicFile.forcePrepared(disk, snapshotFile);
+        });
+        removeAll(past.logStartOffset(), steps);
+        steps.change(() -> log.snapshots.deleteWhere(snapshot -> true));
+        log.snapshots.commit(past.endOffset(), steps);
+        AtomicFile.commit(disk, epochFile, steps);
         log.epochs.prepend(past.epochs());
         log.producers.restore(past.producers(), past.endOffset());
-        beginAt(past.endOffset(), nowMs);
+        beginAt(past.endOffset(), steps);
     }
 
-    private void removeAll(long logStartOffset, long nowMs) throws IOException {
-        leaveJournal();
+    private void removeAll(long logStartOffset, TruncationSteps steps) throws IOException {
+        leaveJournal(steps);
         log.noteChanged();
-        delete(log.segments.removeFrom(0).reversed(), nowMs);
+        steps.change(log.segmentList::delete);
+        deleteUnlisted(log.segments.removeFrom(0), steps);
         // The mark of an empty log is for the batch that comes next.
         if (log.logStartOffset() < log.logEndOffset()) {
-            log.markFiles.store(Mark.GAP_SOURCE);
+            steps.change(() -> log.markFiles.store(Mark.GAP_SOURCE));
         }
         log.noteEmptied(logStartOffset);
         log.epochs.clear();
         log.producers.clear(logStartOffset);
-        log.markFiles.markStart();
+        steps.change(log.markFiles::markStart);
     }
 
-    private void beginAt(long offset, long nowMs) throws IOException {
+    private void beginAt(long offset, TruncationSteps steps) {
         LogSegment first =
-                LogSegment.withoutFiles(log.environment.files(), log.folder, offset, nowMs, log.drawJitterMs());
-        log.withRoom(first::createFiles);
+                LogSegment.withoutFiles(log.environment.files(), log.folder, offset, steps.nowMs(), log.drawJitterMs());
         log.segments.add(first);
-        log.segmentList.force();
-        forceNames();
+        steps.change(() -> {
+            // A reader may have opened the file of a removed segment with the same name.
+            first.close();
+            log.withRoom(first::createFiles);
+            log.segmentList.listEnd();
+        });
+        log.segmentList.forceIn(steps);
+        forceNames(steps);
         log.noteRestarted(offset);
         log.health.keepWithin(offset, offset);
         flusher.noteRestarted(offset);
@@ -208,8 +236,14 @@ public final class LogTruncation implements LogGuard.Undo {
         }
     }
 
-    private void forceNames() throws IOException {
-        log.environment.disk().forceDirectory(log.folder);
+    void forceNames(TruncationSteps steps) {
+        steps.sync(() -> log.environment.disk().forceDirectory(log.folder));
+    }
+
+    /** The last segment goes first, so that a kill at any moment leaves no gap in the log. */
+    private void deleteUnlisted(List<LogSegment> segments, TruncationSteps steps) {
+        steps.noteRemoved(segments);
+        steps.change(() -> markDeleted(segments.reversed(), steps.nowMs()));
     }
 
     private void delete(List<LogSegment> segments, long nowMs) throws IOException {
@@ -218,6 +252,10 @@ public final class LogTruncation implements LogGuard.Undo {
         }
         log.noteChanged();
         log.segmentList.beforeDeletion();
+        markDeleted(segments, nowMs);
+    }
+
+    private void markDeleted(List<LogSegment> segments, long nowMs) throws IOException {
         List<Path> files = new ArrayList<>();
         for (LogSegment segment : segments) {
             files.addAll(segment.markDeleted());

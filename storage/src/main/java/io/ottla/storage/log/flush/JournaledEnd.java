@@ -1,6 +1,7 @@
 package io.ottla.storage.log.flush;
 
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FileSteps;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.journal.Journal;
 import io.ottla.storage.journal.JournalEntry;
@@ -125,15 +126,18 @@ final class JournaledEnd {
     }
 
     /** Frees the segments up to this base offset from the journal, so that their bytes may change. */
-    void leave(long baseOffset) throws IOException {
+    void leave(long baseOffset, FileSteps steps) throws IOException {
         if (marks.stream().anyMatch(mark -> mark.kept().segment().baseOffset() <= baseOffset)) {
             position = UNMARKED;
             nextPosition = UNMARKED;
             // They stay in the list, since a running flush may still create the last one.
-            for (Mark mark : marks) {
-                journal.release(mark.inJournal());
-            }
-            log.environment.disk().forceDirectory(log.folder);
+            List<Mark> released = List.copyOf(marks);
+            steps.sync(() -> {
+                for (Mark mark : released) {
+                    journal.release(mark.inJournal());
+                }
+                log.environment.disk().forceDirectory(log.folder);
+            });
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.ottla.storage.log.flush;
 
 import io.ottla.storage.Invariant;
+import io.ottla.storage.disk.FileSteps;
 import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.segment.AwaitedSegment;
@@ -258,8 +259,13 @@ public final class LogFlusher {
      * write the old records over the new ones.
      */
     public void leaveJournal(long baseOffset) throws IOException {
+        leaveJournal(baseOffset, FileSteps.AT_ONCE);
+    }
+
+    /** Like {@link #leaveJournal(long)}, as one of these steps. */
+    public void leaveJournal(long baseOffset, FileSteps steps) throws IOException {
         if (journaled != null) {
-            journaled.leave(baseOffset);
+            journaled.leave(baseOffset, steps);
         }
     }
 

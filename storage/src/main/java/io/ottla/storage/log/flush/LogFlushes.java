@@ -22,7 +22,7 @@ public final class LogFlushes {
      * flush.ms} asks for it. The caller runs the flush on another thread and then calls {@link #complete}.
      */
     public Optional<FlushTask> due(long nowMs) {
-        return guard.runRepeatable("flushing", () -> flusher.due(nowMs));
+        return log.isTruncating() ? Optional.empty() : guard.runRepeatable("flushing", () -> flusher.due(nowMs));
     }
 
     /**

@@ -81,6 +81,7 @@ public final class LogClosing {
     public void abandon() {
         compactor.cancel();
         appender.discard();
+        log.dropTruncationSteps();
         log.segments.close();
     }
 }

@@ -124,7 +124,7 @@ public final class PartitionLog {
 
     /** True if the {@link #activeFile} was removed or replaced, so that the next start would miss the new records. */
     public boolean hasLostActiveFile() {
-        return activeFile().isLost(log.environment.disk(), log.segments.active());
+        return !log.isTruncating() && activeFile().isLost(log.environment.disk(), log.segments.active());
     }
 
     public int segmentCount() {
@@ -305,7 +305,10 @@ public final class PartitionLog {
      * @throws Shortage when the batches could not be written; they are no longer staged
      */
     public void write() {
-        appender.writeUnder(guard);
+        // No batch is staged during a truncation.
+        if (!log.isTruncating()) {
+            appender.writeUnder(guard);
+        }
     }
 
     /** True if batches are staged and not written. */
@@ -344,23 +347,22 @@ public final class PartitionLog {
      * @param upperBoundOffset where the reader has to stop: the high watermark, last stable offset or log end offset
      */
     public ReadResult read(long startOffset, int maxBytes, AtLeast atLeast, long upperBoundOffset) {
-        return guard.runRepeatable("reading", () -> reader.read(startOffset, maxBytes, atLeast, upperBoundOffset));
+        return guard.read(() -> reader.read(startOffset, maxBytes, atLeast, upperBoundOffset));
     }
 
     /** The aborted transactions whose records a reader of committed records has to skip in {@code slice}. */
     public List<AbortedTransaction> abortedTransactions(long startOffset, LogSlice slice) {
-        return guard.runRepeatable("reading", () -> reader.abortedIn(startOffset, slice));
+        return guard.read(() -> reader.abortedIn(startOffset, slice));
     }
 
     /** The aborted transactions with records from {@code fromOffset} to {@code toOffset} (exclusive). */
     public List<AbortedTransaction> abortedTransactions(long fromOffset, long toOffset) {
-        return guard.runRepeatable("reading", () -> reader.aborted(fromOffset, toOffset));
+        return guard.read(() -> reader.aborted(fromOffset, toOffset));
     }
 
     /** True if a transaction of {@code slice} may have ended in a segment that is lost or not rebuilt yet. It would then pass for committed. */
     public boolean mayLackMarker(long startOffset, LogSlice slice) {
-        return log.health.mayLackRecords()
-                && guard.runRepeatable("reading", () -> reader.mayLackMarker(startOffset, slice));
+        return log.health.mayLackRecords() && guard.read(() -> reader.mayLackMarker(startOffset, slice));
     }
 
     // Removing records.
@@ -412,9 +414,9 @@ public final class PartitionLog {
 
     // Moving to another data folder.
 
-    /** True if another thread works on the log's files: a flush, a compaction or a repair. */
+    /** True if another thread works on the log's files: a flush, a compaction, a repair or a truncation. */
     public boolean isBusy() {
-        return flusher.isRunning() || compactor.isRunning() || log.health.isRepairRunning();
+        return flusher.isRunning() || compactor.isRunning() || log.health.isRepairRunning() || log.isTruncating();
     }
 
     /** The number of times that records were removed from the log's end. */

@@ -139,6 +139,7 @@ public final class LogRepairs {
     public boolean isCurrent(SegmentRepair repair) {
         RepairPlan plan = repair.plan;
         return plan.rewrites() == coldReads.rewrites()
+                && !log.isTruncating()
                 && plan.rebuild().equals(log.health.rebuild())
                 && plan.damage().equals(damageIn(plan.range()));
     }

@@ -3,11 +3,14 @@ package io.ottla.storage.log.state;
 import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.MissingSegmentFile;
+import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.segment.BackgroundWrite;
 import io.ottla.storage.segment.Damage;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
@@ -72,15 +75,52 @@ public final class LogGuard {
         void run() throws IOException;
     }
 
-    /** Prepares a step. Throws if the log has failed, or if its files cannot be restored yet. */
+    /**
+     * Prepares a step, and first waits for the rest of a truncation. Throws if the log has failed, or if its files cannot
+     * be restored yet.
+     */
     public void begin(String doing) {
         log.checkUsable();
+        if (log.isTruncating()) {
+            resumeTruncation(() -> {
+                log.runTruncationSteps();
+                return null;
+            });
+        }
         try {
             settle();
         } catch (ShortageException still) {
             throw shortage(doing, still);
         } catch (IOException lost) {
             throw log.fail("undoing a failed write to", lost);
+        }
+    }
+
+    /** Runs the {@link TruncationSteps} up to their next fsync, and returns that fsync. Empty if no step is left. */
+    public Optional<BackgroundWrite> advanceTruncation(long nowMs) {
+        log.checkUsable();
+        return log.isTruncating() ? resumeTruncation(log.truncationSteps(nowMs)::advance) : Optional.empty();
+    }
+
+    /** Runs all {@link TruncationSteps} on this thread. Any error, even a shortage, ends the use of the log. */
+    public void completeTruncation() {
+        runBeside("truncating", () -> {
+            log.runTruncationSteps();
+            return null;
+        });
+    }
+
+    /** The steps wait while no file can be opened, since a change that fails halfway ends the use of the log. */
+    private <T> T resumeTruncation(Step<T> steps) {
+        try {
+            if (!log.environment.files().canOpen(log.folder.resolve(PartitionMetadataFile.NAME))) {
+                throw new OutOfFilesException(log.folder, null);
+            }
+            return steps.run();
+        } catch (ShortageException passing) {
+            throw shortage("truncating", passing);
+        } catch (IOException refused) {
+            throw giveUp("truncating", refused);
         }
     }
 
@@ -116,6 +156,19 @@ public final class LogGuard {
     /** Runs a step that can simply be repeated after a shortage, or after the repair of a {@link MissingSegmentFile}. */
     public <T> T runRepeatable(String doing, Step<T> step) {
         begin(doing);
+        return repeatable(doing, step);
+    }
+
+    /** Like {@link #runRepeatable}, for a step that only reads records. The step need not wait for a truncation. */
+    public <T> T read(Step<T> step) {
+        if (!log.isTruncating()) {
+            return runRepeatable("reading", step);
+        }
+        log.checkUsable();
+        return repeatable("reading", step);
+    }
+
+    private <T> T repeatable(String doing, Step<T> step) {
         try {
             return step.run();
         } catch (ShortageException shortage) {

@@ -84,6 +84,9 @@ public final class LogState {
 
     private StorageFailure failure;
 
+    /** Null unless the files lag behind a truncation. */
+    private TruncationSteps truncationSteps;
+
     public LogState(RecoveredLog found, LogConfig config, LogEnvironment environment) {
         RecoveredFiles files = found.files();
         this.partition = found.partition();
@@ -354,6 +357,35 @@ public final class LogState {
     public void noteFlushPostponed(boolean hadNames, boolean hadFolder) {
         namesChanged |= hadNames;
         folderUnflushed |= hadFolder;
+    }
+
+    /** True until the files have followed the last truncation. */
+    public boolean isTruncating() {
+        return truncationSteps != null;
+    }
+
+    /** The steps of the truncation that is under way. Begins a truncation if there is none. */
+    public TruncationSteps truncationSteps(long nowMs) {
+        if (truncationSteps == null) {
+            truncationSteps = new TruncationSteps(this, nowMs);
+        }
+        truncationSteps.noteTime(nowMs);
+        return truncationSteps;
+    }
+
+    /** Runs the remaining steps of a truncation on this thread. */
+    void runTruncationSteps() throws IOException {
+        if (truncationSteps != null) {
+            truncationSteps.runAll();
+        }
+    }
+
+    /** Ends a truncation. If steps remain, the files stay as after a kill. */
+    public void dropTruncationSteps() {
+        if (truncationSteps != null) {
+            truncationSteps.close();
+            truncationSteps = null;
+        }
     }
 
     // Readers that read along.

@@ -3,6 +3,7 @@ package io.ottla.storage.log.state;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.FileSteps;
 import io.ottla.storage.disk.Fsync;
 import io.ottla.storage.log.Loggers;
 import io.ottla.storage.producer.ProducerSnapshot;
@@ -92,13 +93,13 @@ public final class ProducerSnapshotFiles {
     /** Writes a snapshot and forces it to disk. A power failure cannot bring back an older snapshot at this offset. */
     public void replace(long offset, ProducerSnapshot snapshot) throws IOException {
         AtomicFile.prepareBy(disk, path(offset), snapshot::writeTo);
-        commit(offset);
+        commit(offset, FileSteps.AT_ONCE);
     }
 
     /** Puts a snapshot in place that was {@linkplain AtomicFile#prepare prepared}. */
-    public void commit(long offset) throws IOException {
-        AtomicFile.commit(disk, path(offset));
-        remember(offset);
+    public void commit(long offset, FileSteps steps) throws IOException {
+        AtomicFile.commit(disk, path(offset), steps);
+        steps.change(() -> remember(offset));
     }
 
     /** Forces a snapshot that was written to disk. */

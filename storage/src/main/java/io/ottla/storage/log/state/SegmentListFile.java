@@ -1,6 +1,7 @@
 package io.ottla.storage.log.state;
 
 import io.ottla.storage.Invariant;
+import io.ottla.storage.disk.Fsync;
 import io.ottla.storage.log.state.SegmentList.Entry;
 import io.ottla.storage.segment.BackgroundWrite;
 import io.ottla.storage.segment.LogSegment;
@@ -22,7 +23,7 @@ import java.util.SortedMap;
  *   roll         before the new segment's records  by the next flush, before the recovery point moves
  *   retention    before the files are renamed      before the .deleted files are deleted
  *   swap         before the old files are renamed  the same, and before a compaction or a repair ends
- *   truncation   before the files are renamed      at once
+ *   truncation   before the files are renamed      before the files are renamed, too
  * </pre>
  */
 public final class SegmentListFile {
@@ -75,13 +76,32 @@ public final class SegmentListFile {
         if (!isKept()) {
             return;
         }
-        if (log.segments.count() == 0) {
-            list = null;
-            log.environment.disk().delete(log.folder.resolve(SegmentFileName.LIST));
-        } else if (list.entries().firstKey() == log.segments.first().baseOffset() && endsElsewhere()) {
+        if (list.entries().firstKey() == log.segments.first().baseOffset() && endsElsewhere()) {
             change(linesOfEnd(Entry.GROWING), true);
         } else {
             append(List.of(SegmentList.removal(0, log.segments.first().baseOffset() - 1)));
+        }
+    }
+
+    /** Lets the list end as the log does. A log that has begun anew thus gets its list. The caller forces the file. */
+    public void listEnd() throws IOException {
+        if (isKept() && (!list.isStored() || endsElsewhere())) {
+            change(linesOfEnd(Entry.GROWING), false);
+        }
+    }
+
+    /** Adds the fsync of the file to a truncation. */
+    public void forceIn(TruncationSteps steps) {
+        if (isKept()) {
+            steps.sync(() -> Fsync.ifPresent(log.environment.disk(), log.folder.resolve(SegmentFileName.LIST)));
+        }
+    }
+
+    /** Deletes the list of a log that has removed all its segments. Call this before their files change. */
+    public void delete() throws IOException {
+        if (isKept()) {
+            list = null;
+            log.environment.disk().delete(log.folder.resolve(SegmentFileName.LIST));
         }
     }
 
@@ -164,7 +184,7 @@ public final class SegmentListFile {
         return wasUnforced;
     }
 
-    /** Forces the file on this thread. A log that has begun anew thus gets its list. */
+    /** Forces the file on this thread. */
     public void force() throws IOException {
         if (log.segments.count() > 0 && isKept()) {
             change(List.of(), true);

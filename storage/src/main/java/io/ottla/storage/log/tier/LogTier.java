@@ -66,7 +66,7 @@ public final class LogTier {
 
     /** The offset up to which retention would free the disk if all closed segments were uploaded. */
     public long expiredOffset(long nowMs) {
-        int count = guard.runRepeatable("reading", () -> LogRetention.expiredLocally(log, EXPIRED_SEGMENTS_MAX, nowMs));
+        int count = guard.read(() -> LogRetention.expiredLocally(log, EXPIRED_SEGMENTS_MAX, nowMs));
         return Math.max(
                 log.logStartOffset(),
                 log.segments.get(Math.min(count, log.segments.count() - 1)).baseOffset());

@@ -10,6 +10,7 @@ import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.cut.CutTask;
 import io.ottla.storage.log.cut.LogCuts;
 import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.segment.BackgroundWrite;
 import java.nio.file.NoSuchFileException;
 import java.util.HashSet;
 import java.util.Optional;
@@ -17,11 +18,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Shortens the logs of replicas that do not lead. Records that may be committed are first saved by another thread. A partition must get
+ * Shortens the logs of replicas that do not lead. Records that may be committed are first saved by another thread. Other threads
+ * also run the fsyncs, so that a slow disk does not hold up the shard's other partitions. A partition must get
  * no records until its cut has ended and its recovery point is stored, even if it has another leader by then. Owned by
  * a shard.
  */
 final class FollowerCuts {
+    private static final int SHORTAGE_PAUSE_MS = 100;
+
     private static final Optional<Fault> DONE = Optional.empty();
     private static final Optional<Fault> OUTDATED = Optional.of(Fault.Plain.CUT_OUTDATED);
     private static final Optional<Fault> LOG_FAILED = Optional.of(Fault.Plain.CUT_FAILED);
@@ -128,7 +132,7 @@ final class FollowerCuts {
                                 cuts.cancel(task, turn.nowMs());
                                 then.ended(faultOf(partition, refusal.get(), turn));
                             } else {
-                                change(partition, turn, () -> finish(partition, task, turn), then);
+                                finish(partition, task, turn, then);
                             }
                         }));
     }
@@ -141,9 +145,9 @@ final class FollowerCuts {
         return Optional.of(new Fault.NotKept(failure));
     }
 
-    private void finish(Partition partition, CutTask task, ShardTurn turn) {
-        partition.log().cuts().finish(task, turn.nowMs());
-        kept.added(partition, task, turn);
+    private void finish(Partition partition, CutTask task, ShardTurn turn, Ended then) {
+        Runnable work = () -> partition.log().cuts().finish(task, turn.nowMs());
+        change(partition, turn, work, () -> kept.added(partition, task, turn), then);
     }
 
     /**
@@ -174,10 +178,15 @@ final class FollowerCuts {
     }
 
     /**
-     * Changes a log at once, and keeps nothing. If this moves the recovery point, or lowers the start or the high
+     * Changes a log, and keeps nothing. If this moves the recovery point, or lowers the start or the high
      * watermark, they are stored first. After a kill, an old high watermark would pass the next records as committed.
      */
     void change(Partition partition, ShardTurn turn, Runnable work, Ended then) {
+        change(partition, turn, work, () -> {}, then);
+    }
+
+    /** @param whenOnDisk runs when the log's files have followed the change */
+    private void change(Partition partition, ShardTurn turn, Runnable work, Runnable whenOnDisk, Ended then) {
         if (!isAvailable(partition)) {
             then.ended(OUTDATED);
             return;
@@ -191,24 +200,68 @@ final class FollowerCuts {
         long highWatermark = partition.log().highWatermark();
         boolean wasDamaged = partition.log().health().isDamaged();
         table.failures().guarded(partition, turn, work);
-        if (!isAvailable(partition)) {
-            then.ended(LOG_FAILED);
-            return;
-        }
-        if (!wasDamaged && partition.log().health().isDamaged()) {
-            table.failures().announceDamage(partition, turn);
-        }
-        table.touch(partition, turn);
-        if (partition.log().recoveryPoint() == recoveryPoint
-                && partition.log().logStartOffset() >= logStartOffset
-                && partition.log().highWatermark() >= highWatermark) {
-            then.ended(DONE);
-            return;
-        }
+        boolean hasNewDamage = !wasDamaged && partition.log().health().isDamaged();
+        boolean mustStore = partition.log().recoveryPoint() != recoveryPoint
+                || partition.log().logStartOffset() < logStartOffset
+                || partition.log().highWatermark() < highWatermark;
+        awaitFiles(partition, turn, later -> {
+            if (!isAvailable(partition)) {
+                then.ended(LOG_FAILED);
+                return;
+            }
+            whenOnDisk.run();
+            if (hasNewDamage) {
+                table.failures().announceDamage(partition, later);
+            }
+            table.touch(partition, later);
+            if (mustStore) {
+                store(partition, then);
+            } else {
+                then.ended(DONE);
+            }
+        });
+    }
+
+    private void store(Partition partition, Ended then) {
         busy.add(partition);
         points.store(partition, () -> {
             busy.remove(partition);
             then.ended(DONE);
         });
+    }
+
+    /** Runs {@code then} when the files have followed the log's truncation, or the partition has gone offline. */
+    private void awaitFiles(Partition partition, ShardTurn turn, Consumer<ShardTurn> then) {
+        if (!isAvailable(partition) || !partition.log().cuts().isUnderWay()) {
+            then.accept(turn);
+            return;
+        }
+        Consumer<ShardTurn> goOn = later -> {
+            busy.remove(partition);
+            awaitFiles(partition, later, then);
+        };
+        Optional<BackgroundWrite> sync =
+                table.failures().guarded(partition, turn, () -> nextSync(partition, turn), Optional::empty);
+        if (sync.isPresent()) {
+            busy.add(partition);
+            // The log finds a failure of the fsync in its next step.
+            table.writes()
+                    .syncersOf(partition)
+                    .submit(sync.get()::run, unused -> table.shard().sendEvenIfFull(goOn::accept));
+        } else if (isAvailable(partition) && partition.log().cuts().isUnderWay()) {
+            busy.add(partition);
+            turn.timers().at(turn.nowMs() + SHORTAGE_PAUSE_MS, nowMs -> goOn.accept(turn));
+        } else {
+            then.accept(turn);
+        }
+    }
+
+    /** Empty if the truncation has ended, or waits for the end of a shortage. */
+    private static Optional<BackgroundWrite> nextSync(Partition partition, ShardTurn turn) {
+        try {
+            return partition.log().cuts().advance(turn.nowMs());
+        } catch (Shortage passing) {
+            return Optional.empty();
+        }
     }
 }

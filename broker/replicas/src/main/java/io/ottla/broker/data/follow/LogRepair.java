@@ -138,8 +138,7 @@ final class LogRepair {
             } else if (start < log.logEndOffset()) {
                 then.ended(contradiction(log.logEndOffset(), start));
             } else {
-                cuts.restart(
-                        partition, turn, () -> log.truncateFullyAndStartAt(log.logEndOffset(), turn.nowMs()), then);
+                cuts.restart(partition, turn, () -> log.cuts().restartAt(log.logEndOffset(), turn.nowMs()), then);
             }
         });
     }
@@ -174,7 +173,7 @@ final class LogRepair {
                     "{} continues at offset {}. The earlier records are in tiered storage",
                     partition,
                     past.endOffset());
-            cuts.change(partition, turn, () -> partition.log().continueAfter(past, turn.nowMs()), then);
+            cuts.change(partition, turn, () -> partition.log().cuts().continueAfter(past, turn.nowMs()), then);
         }
     }
 
@@ -248,6 +247,6 @@ final class LogRepair {
                 partition,
                 offset,
                 partition.log().logEndOffset());
-        partition.log().truncateFullyAndStartAt(offset, nowMs);
+        partition.log().cuts().restartAt(offset, nowMs);
     }
 }

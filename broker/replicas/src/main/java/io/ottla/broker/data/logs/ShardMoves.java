@@ -162,7 +162,10 @@ final class ShardMoves {
             tryLater(move, turn);
             return true;
         }
-        if (move.mustDrop(partition, turn.steadyMs())) {
+        if (partition.log().cuts().isUnderWay()) {
+            // The copy would lack the files that keep the truncated records.
+            tryLater(move, turn);
+        } else if (move.mustDrop(partition, turn.steadyMs())) {
             long nowMs = turn.nowMs();
             submit(move, () -> move.copy().restartAt(0, nowMs));
         } else if (!move.mayStep(partition.log(), turn.steadyMs())) {

@@ -86,7 +86,8 @@ public final class DirtyCheckpoints {
         for (int i = 0; i < max && !queue.isEmpty(); i++) {
             Partition partition = queue.remove();
             partition.setQueuedCheckpoints(partition.queuedCheckpoints() & ~bit);
-            if (here.has(partition)) {
+            // The offsets of a truncation must not reach the disk before its files. Its end notes the partition again.
+            if (here.has(partition) && !partition.log().cuts().isUnderWay()) {
                 offset(checkpoint, partition).ifPresent(offset -> offsets.put(partition.name(), offset));
             }
         }

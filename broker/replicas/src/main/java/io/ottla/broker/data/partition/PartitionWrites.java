@@ -177,6 +177,11 @@ public final class PartitionWrites {
                 .thenRun(task);
     }
 
+    /** The threads for a partition's fsyncs. The calling thread takes their place once the broker stops, since they end. */
+    public DiskWork syncersOf(Partition partition) {
+        return isStopped ? DiskWork::run : table.disk().forFolder(FolderPaces.dirOf(partition));
+    }
+
     /** Begins no more writes in the background. Closing a log writes the rest. */
     void stop() {
         isStopped = true;

@@ -158,6 +158,7 @@ class MoveKeepsLogFilesTest {
         CutTask task = cuts.begin(19, CutFile.Reason.DIVERGED, broker.nowMs());
         task.run(broker.disk);
         cuts.finish(task, broker.nowMs());
+        cuts.complete();
         broker.holdCopies(false);
         broker.advance(1_000);
 

@@ -33,6 +33,7 @@ class ReversedFilesTest {
         CutTask task = cuts.begin(0, CutFile.Reason.REVERSED, broker.nowMs());
         task.run(broker.disk);
         cuts.finish(task, broker.nowMs());
+        cuts.complete();
         broker = broker.startAgain(broker.disk.afterKill());
     }
 
