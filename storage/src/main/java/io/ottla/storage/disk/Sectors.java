@@ -81,6 +81,8 @@ public final class Sectors {
         if (target.hasRemaining() && position + read < file.size()) {
             requireReadableFolder(disk, folder);
             read += readAround(file, position + read, target);
+            // The disk may have begun to refuse all reads after a bad sector.
+            requireReadableFolder(disk, folder);
         }
         return read;
     }

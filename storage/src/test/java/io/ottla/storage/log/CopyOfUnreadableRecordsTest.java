@@ -66,6 +66,31 @@ class CopyOfUnreadableRecordsTest {
     }
 
     @Test
+    void aTruncationFailsIfTheDiskBeginsToRefuseAllReadsAfterABadSector() throws IOException {
+        CutTask task = beginTruncation();
+        Path segment = bed.folder.resolve("00000000000000000000.log");
+        bed.simulatedDisk().breakSector(segment, 5_000);
+        AtomicInteger reads = new AtomicInteger();
+        bed.simulatedDisk().inject((operation, path) -> {
+            reads.addAndGet(operation == SimulatedDisk.Operation.READ ? 1 : 0);
+            return Optional.empty();
+        });
+        task.run(bed.disk);
+
+        for (int delivered = 0; delivered < reads.get(); delivered++) {
+            AtomicInteger left = new AtomicInteger(delivered);
+            bed.simulatedDisk()
+                    .inject((operation, path) ->
+                            operation == SimulatedDisk.Operation.READ && left.getAndDecrement() <= 0
+                                    ? Optional.of(new IOException("Input/output error"))
+                                    : Optional.empty());
+
+            assertThatThrownBy(() -> task.run(bed.disk), "after %d reads", delivered)
+                    .isInstanceOf(StorageFailure.class);
+        }
+    }
+
+    @Test
     void aMoveFailsWhileTheDiskRefusesToReadTheKeptRecords() throws IOException {
         finish(beginTruncation());
         bed.disk.createFolders(OTHER_FOLDER);
