@@ -12,7 +12,7 @@ import java.util.List;
 public final class LiveScreen implements Screen {
     private static final int NEWS = 8;
     private static final int WIDTH = 79;
-    private static final String UP = "\u001b[%dA";
+    private static final String UP = "\u001b[%sA";
     private static final String CLEAR_LINE = "\u001b[2K";
 
     private final PrintStream out;
