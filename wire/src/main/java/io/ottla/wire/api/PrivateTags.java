@@ -175,6 +175,10 @@ public final class PrivateTags {
     @CarriedBy(SaslAuthenticateRequest.class)
     public static final int HANDOVER = 15_000;
 
+    /** Says that a console logs a user in over a connection with its node's certificate. */
+    @CarriedBy(SaslAuthenticateRequest.class)
+    public static final int BORROWED_CERTIFICATE = 15_001;
+
     /** Holds the log epoch of a share group's state, or the kind of a write. */
     @CarriedBy({
         ReadShareGroupStateResponse.PartitionResult.class,

@@ -1,20 +1,32 @@
 package io.ottla.broker.observe.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.net.session.Session;
 import io.ottla.broker.net.tls.TestStores;
+import io.ottla.broker.net.tls.TlsEndpoints;
+import io.ottla.broker.net.tls.TlsSockets;
+import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerConnection;
+import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.Visitor;
+import io.ottla.broker.security.jaas.Credentials;
+import io.ottla.broker.security.sasl.PasswordLogin;
 import io.ottla.broker.security.sasl.SaslMechanism;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.testkit.Await;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.LongAdder;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.kafka.common.security.auth.AuthenticationContext;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -128,14 +140,18 @@ class ChangedTlsTest {
     }
 
     /** The node is a super user, and alice has no rights. */
-    @Test
-    void aPrincipalBuilderNeverGivesAUserOfTheConsoleTheNameOfTheNode() throws Exception {
-        Settings.Builder settings = settings("SASL_SSL")
+    private Settings.Builder withPrincipalBuilder() {
+        return settings("SASL_SSL")
                 .set("sasl.enabled.mechanisms", "PLAIN")
                 .set(
                         "listener.name.ext.plain.sasl.jaas.config",
                         SaslMechanism.PLAIN.moduleClass() + " required user_alice=secret;")
                 .set("listener.name.ext.principal.builder.class", CertificateFirst.class.getName());
+    }
+
+    @Test
+    void aPrincipalBuilderNeverGivesAUserOfTheConsoleTheNameOfTheNode() throws Exception {
+        Settings.Builder settings = withPrincipalBuilder();
         try (Ottla broker = Ottla.start(settings.build())) {
             change(broker, "ssl.client.auth", "required");
         }
@@ -148,6 +164,27 @@ class ChangedTlsTest {
                     .startsWith("503 ")
                     .contains("a principal builder");
             assertThat(alice.register("a", "a")).startsWith("403 ");
+        }
+    }
+
+    /** The test connects as the console of another node does, whose own listener has no builder. */
+    @Test
+    void aBrokerWithAPrincipalBuilderRefusesTheUsersOfAnotherNodesConsole() throws Exception {
+        Settings settings = withPrincipalBuilder()
+                .set("ottla.console.logins.listener", "OPEN")
+                .set("listener.name.ext.ssl.client.auth", "required")
+                .build();
+        var login = new PasswordLogin(SaslMechanism.PLAIN, new Credentials("alice", "secret"));
+        Visitor alice = Visitor.loggedIn(Session.ANONYMOUS, Visitor.NEVER, login, true);
+
+        try (Ottla broker = Ottla.start(settings);
+                TlsEndpoints tls = TlsEndpoints.open(List.of(settings.tls("EXT", settings.configs())))) {
+            InetSocketAddress address = GuardedBroker.address(broker, 1);
+            var home = new ClusterClient.Home(
+                    NODE_ID, address, new LongAdder(), tls.of("EXT").map(TlsSockets::new));
+            try (BrokerConnection connection = BrokerConnection.toOther(home.as(alice), address, 60_000)) {
+                assertThatThrownBy(() -> Acls.all(connection)).isInstanceOf(IOException.class);
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package io.ottla.broker.peer.client;
 import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.peer.ResponseReaders;
+import io.ottla.broker.security.sasl.BorrowedCertificate;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.SaslClient;
 import io.ottla.broker.security.sasl.SaslClient.LoginException;
@@ -100,21 +101,21 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
     private static BrokerConnection asVisitor(
             ClusterClient.Home home, InetSocketAddress address, LongAdder answerBytes, int answerTimeoutMs)
             throws IOException {
-        BrokerConnection connection = open(
-                address,
-                encryption(home, address),
-                home.visitor().flatMap(Visitor::login),
-                answerBytes,
-                answerTimeoutMs);
+        BrokerConnection connection =
+                open(address, encryption(home, address), Optional.empty(), answerBytes, answerTimeoutMs);
         connection.rights = home.rights();
+        Optional<ClientLogin> login = home.visitor().flatMap(Visitor::login);
         Optional<SSLSession> certificate = home.visitor().flatMap(Visitor::certificate);
         try {
+            if (login.isPresent()) {
+                new Login(connection, showsNodeCertificate(home)).run(login.get());
+            }
             if (certificate.isPresent()) {
                 HandoverField.send(connection, certificate.get());
             }
             return connection;
         } catch (IOException | RuntimeException e) {
-            // The connection still has the rights of this node.
+            // The connection may still have the rights of this node.
             connection.close();
             throw e;
         }
@@ -141,7 +142,7 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
             BrokerConnection connection = new BrokerConnection(encryption.around(socket), answerBytes);
             connection.learnVersions();
             if (login.isPresent()) {
-                Login.run(connection, login.get());
+                new Login(connection, false).run(login.get());
             }
             return connection;
         } catch (IOException | RuntimeException e) {
@@ -150,15 +151,17 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
         }
     }
 
+    private static boolean showsNodeCertificate(ClusterClient.Home home) {
+        return home.visitor().filter(Visitor::needsNodeCertificate).isPresent();
+    }
+
     private static Encryption encryption(ClusterClient.Home home, InetSocketAddress address) {
         if (home.tls().isEmpty()) {
             return socket -> socket;
         }
         TlsSockets tls = home.tls().get();
         TlsSockets.Shown shown =
-                home.visitor().filter(Visitor::needsNodeCertificate).isPresent()
-                        ? TlsSockets.Shown.OWN_CERTIFICATE
-                        : TlsSockets.Shown.NOTHING;
+                showsNodeCertificate(home) ? TlsSockets.Shown.OWN_CERTIFICATE : TlsSockets.Shown.NOTHING;
         return address.equals(home.address())
                 ? socket -> tls.toSelf(socket, shown)
                 : socket -> tls.toNode(socket, address.getHostString(), shown);
@@ -272,17 +275,15 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
     }
 
     /** Logs a connection in. Loaded only if the brokers have logins. */
-    private static final class Login {
+    private record Login(BrokerConnection connection, boolean borrowsCertificate) {
         private static final SecureRandom RANDOM = new SecureRandom();
-
-        private Login() {}
 
         /**
          * Sends the requests of a login, and waits for their answers.
          *
          * @throws RefusedLoginException when the broker refuses the login
          */
-        static void run(BrokerConnection connection, ClientLogin login) throws IOException {
+        void run(ClientLogin login) throws IOException {
             String mechanism = login.mechanism().saslName();
             SaslHandshakeResponse accepted =
                     connection.ask(ANY, new SaslHandshakeRequest().mechanism(mechanism), SaslHandshakeResponse.class);
@@ -293,18 +294,19 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
                 SaslClient client = login.client(RANDOM);
                 byte[] next = client.begin();
                 while (!client.isComplete()) {
-                    next = client.answer(send(connection, next));
+                    next = client.answer(send(next));
                 }
             } catch (LoginException e) {
                 throw new RefusedLoginException(e.getMessage());
             }
         }
 
-        private static byte[] send(BrokerConnection connection, byte[] message) throws IOException {
-            SaslAuthenticateResponse answer = connection.ask(
-                    ANY,
-                    new SaslAuthenticateRequest().authBytes(ByteBuffer.wrap(message)),
-                    SaslAuthenticateResponse.class);
+        private byte[] send(byte[] message) throws IOException {
+            var request = new SaslAuthenticateRequest().authBytes(ByteBuffer.wrap(message));
+            if (borrowsCertificate) {
+                BorrowedCertificate.mark(request);
+            }
+            SaslAuthenticateResponse answer = connection.ask(ANY, request, SaslAuthenticateResponse.class);
             if (answer.errorCode() != ErrorCode.NONE.code()) {
                 throw new RefusedLoginException("it refuses the login: " + answer.errorMessage());
             }

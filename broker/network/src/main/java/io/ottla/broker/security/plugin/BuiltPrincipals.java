@@ -5,10 +5,12 @@ import io.ottla.broker.net.Attachments;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.net.session.Session;
+import io.ottla.broker.security.sasl.BorrowedCertificate;
 import io.ottla.plugin.Identity;
 import io.ottla.plugin.PluginException;
 import io.ottla.plugin.PluginThreads;
 import io.ottla.plugin.PrincipalBuilder;
+import io.ottla.wire.api.ErrorCode;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -30,6 +32,11 @@ public record BuiltPrincipals(Callable<PrincipalBuilder> builders, PluginThreads
         InetAddress client = connection.remote().getAddress();
         Object subject = List.of(session.principal(), client);
         Attachments kept = connection.attachments();
+        if (kept.find(BorrowedCertificate.class).isPresent()) {
+            throw new UndecidedException(
+                    ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
+                    "a console shows its node's certificate for a user, and this listener has a principal builder");
+        }
         PrincipalBuilder builder = kept.get(PrincipalBuilder.class, () -> {
             PrincipalBuilder made = call(subject, builders);
             kept.whenClosed(() -> Thread.startVirtualThread(() -> threads.close(made)));

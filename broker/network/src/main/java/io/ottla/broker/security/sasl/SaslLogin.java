@@ -190,6 +190,9 @@ final class SaslLogin implements Login {
         int version = prefix.apiVersion();
         SaslAuthenticateRequest request =
                 SaslAuthenticateRequest.read(body(exchange, ApiKey.SASL_AUTHENTICATE, version), version);
+        if (BorrowedCertificate.isIn(request)) {
+            exchange.connection().attachments().put(BorrowedCertificate.class, new BorrowedCertificate());
+        }
         SaslAuthenticateResponse response = new SaslAuthenticateResponse();
         SaslMechanism mechanism = session.mechanism();
         switch (session.step(copy(request.authBytes()), exchange.receivedAtNs())) {
