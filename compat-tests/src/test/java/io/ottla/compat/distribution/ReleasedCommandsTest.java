@@ -36,7 +36,7 @@ class ReleasedCommandsTest {
 
     /** The commands whose steps have a help of their own, such as {@code ottla backup create --help}. */
     private static final Set<String> WITH_HELP_FOR_STEPS =
-            Set.of("mirror", "backup", "schemas", "topics", "users", "acls");
+            Set.of("mirror", "backup", "schemas", "topics", "groups", "users", "acls");
 
     /** The start of a line that declares options, and not a sentence that mentions one. */
     private static final Pattern DECLARATION = Pattern.compile("(?im)^(usage:.*| {0,6}(-\\w, )?--\\S+)");
@@ -88,7 +88,7 @@ class ReleasedCommandsTest {
 
     private static List<String> released() throws IOException {
         List<String> names = new ArrayList<>();
-        for (String release : List.of("1.0.0", "1.1.0", "1.2.0", "1.3.0")) {
+        for (String release : List.of("1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0")) {
             try (InputStream text =
                     ReleasedCommandsTest.class.getResourceAsStream("/distribution/commands-" + release + ".txt")) {
                 names.addAll(new String(text.readAllBytes(), UTF_8).lines().toList());

@@ -81,7 +81,7 @@ class ReleasedNamesTest {
 
     private static List<String> released(String name) throws IOException {
         List<String> lines = new ArrayList<>();
-        for (String release : List.of("1.0.0", "1.1.0", "1.2.0", "1.3.0")) {
+        for (String release : List.of("1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0")) {
             try (InputStream text =
                     ReleasedNamesTest.class.getResourceAsStream("/release/" + name + "-" + release + ".txt")) {
                 lines.addAll(new String(text.readAllBytes(), UTF_8).lines().toList());

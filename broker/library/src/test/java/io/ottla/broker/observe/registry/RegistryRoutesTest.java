@@ -82,7 +82,7 @@ class RegistryRoutesTest {
     @Test
     void theTableHasEachReleasedRoute() throws IOException {
         List<String> released = new ArrayList<>();
-        for (String release : List.of("1.0.0", "1.1.0", "1.2.0", "1.3.0")) {
+        for (String release : List.of("1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0")) {
             try (var text = getClass().getResourceAsStream("/release/routes-" + release + ".txt")) {
                 new String(text.readAllBytes(), StandardCharsets.UTF_8)
                         .lines()
