@@ -20,6 +20,8 @@ import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests logs of release 1.2.0 that have the marks of compaction, an expired producer, and an unfinished move to another
@@ -161,12 +163,14 @@ class StoredLogsTest {
         assertThat(target.readAll(0).values()).containsExactly("a", "b", "c", "d");
     }
 
-    @Test
-    void aRebuildGoesOnFromItsStoredProgress() throws IOException {
+    /** The sample of 1.4.0 has the name that hides the rebuild from Kafka. */
+    @ParameterizedTest
+    @ValueSource(strings = {"1.3.0", "1.4.0"})
+    void aRebuildGoesOnFromItsStoredProgress(String release) throws IOException {
         RepairTestBed bed = new RepairTestBed(1);
         LogTestBed logs = bed.logs.with("cleanup.policy", "compact");
         logs.disk = new SimulatedDisk(1);
-        SampleFiles.unpack("rebuild-1.3.0.zip", logs.disk);
+        SampleFiles.unpack("rebuild-" + release + ".zip", logs.disk);
 
         logs.own(logs.recoverReplica(RebuildSample.END_OFFSET, false));
 

@@ -21,12 +21,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the parts that releases 1.2.0 and 1.3.0 add to a backup. {@link BackupHistorySample} and {@link DeniedBackupSample}
- * made the samples, and they are never made anew.
+ * Tests the parts that releases 1.2.0 to 1.4.0 add to a backup. {@link BackupHistorySample}, {@link DeniedBackupSample}
+ * and {@link MirrorBackupSample} made the samples, and they are never made anew.
  */
 @Tag("full")
 @Timeout(300)
 class StoredBackupHistoryTest {
+    private static final String DENIALS = "denials-1.3.0.zip";
+
     @TempDir
     private Path folder;
 
@@ -109,7 +111,7 @@ class StoredBackupHistoryTest {
 
     @Test
     void thePointKnowsTheDenialsAndTheTopicsWithSchemas() throws IOException {
-        useSampleWithDenials();
+        useSample(DENIALS);
         List<Path> points = backup.objects("points");
         Point first = Point.parse(Files.readAllBytes(points.getFirst()));
 
@@ -127,7 +129,7 @@ class StoredBackupHistoryTest {
 
     @Test
     void aPointWithDenialsFailsTheCheckOfAgeAndKeepsTheOffsetsOfTheHiddenGroup() throws Exception {
-        useSampleWithDenials();
+        useSample(DENIALS);
 
         assertThat(backup.fail("list", "--max-age=36500d")).contains("incomplete", "hidden");
         backup.succeed("restore", "--topic=orders", "--accept-incomplete");
@@ -137,7 +139,7 @@ class StoredBackupHistoryTest {
 
     @Test
     void theStatusFindsTheDenialsInTheCommittedOffset() throws Exception {
-        useSampleWithDenials();
+        useSample(DENIALS);
         backup.site.create("orders", Map.of());
         String metadata = Files.readString(folder.resolve("offset-metadata.txt"));
 
@@ -147,12 +149,25 @@ class StoredBackupHistoryTest {
                 .contains("backup-gaps", "denied-topic:hidden", "denied-group:billing");
     }
 
-    /** Puts the sample of release 1.3.0 in the place of the sample of 1.2.0. */
-    private void useSampleWithDenials() throws IOException {
+    @Test
+    void thePointAndTheCommittedOffsetKnowThatTheMirrorWasBehind() throws Exception {
+        useSample("mirror-behind-1.4.0.zip");
+
+        assertThat(backup.fail("list", "--max-age=36500d")).contains("incomplete", "the source old");
+        assertThat(backup.succeed("restore")).contains("[mirror-behind:old]");
+        assertThat(backup.read("orders")).containsExactly("0=copied");
+
+        String metadata = Files.readString(folder.resolve("offset-metadata.txt"));
+        backup.site.commit(BackupMark.GROUP, "orders", new OffsetAndMetadata(0, metadata));
+        assertThat(TwoBackupSites.status(backup)).contains("backup-gaps", "mirror-behind:old");
+    }
+
+    /** Puts the sample of a later release in the place of the sample of 1.2.0. */
+    private void useSample(String name) throws IOException {
         for (Path file : backup.objects("")) {
             Files.delete(file);
         }
         Files.delete(folder.resolve("offset-metadata.txt"));
-        StoredFolders.unpack(getClass().getResourceAsStream("/backup/denials-1.3.0.zip"), folder);
+        StoredFolders.unpack(getClass().getResourceAsStream("/backup/" + name), folder);
     }
 }
