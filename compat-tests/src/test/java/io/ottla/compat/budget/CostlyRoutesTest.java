@@ -118,14 +118,17 @@ class CostlyRoutesTest {
         Witness registry = new Witness(requestsToRegistry(row));
 
         long begunMs = System.currentTimeMillis();
-        Map<String, Long> statuses = Stream.generate(() -> CompletableFuture.supplyAsync(
+        List<String> responses = Stream.generate(() -> CompletableFuture.supplyAsync(
                         () -> node.ask(row.port(), CARELESS, call), task -> new Thread(task).start()))
                 .limit(CLIENTS)
                 .toList()
                 .stream()
-                .collect(Collectors.groupingBy(
-                        response -> response.join().replaceFirst("(?s) .*", ""), TreeMap::new, Collectors.counting()));
+                .map(CompletableFuture::join)
+                .toList();
         long tookMs = System.currentTimeMillis() - begunMs;
+        Map<String, Long> statuses = responses.stream()
+                .collect(Collectors.groupingBy(
+                        response -> response.replaceFirst("(?s) .*", ""), TreeMap::new, Collectors.counting()));
 
         assertThat(node.target().isRunning()).as("the node runs").isTrue();
         List<Witness.Seen> seen = List.of(writes.end(), health.end(), registry.end());
@@ -137,7 +140,7 @@ class CostlyRoutesTest {
                 seen.stream().map(Witness.Seen::slowestMs).toList());
         assertThat(seen).flatMap(Witness.Seen::failures).isEmpty();
         if (row.route().equals("POST /reset")) {
-            assertThat(statuses).containsOnlyKeys("200");
+            assertThat(responses.stream().distinct()).allMatch(response -> response.startsWith("200"));
         }
     }
 

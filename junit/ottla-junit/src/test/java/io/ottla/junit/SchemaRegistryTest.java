@@ -9,10 +9,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.Serializer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -104,6 +107,27 @@ class SchemaRegistryTest {
         assertThat(registry.get("/subjects?deleted=true")).isEqualTo("200 []");
         assertThat(registry.get("/config")).contains("BACKWARD");
         assertThat(registry.idOf("after", "AVRO", "'long'")).isGreaterThan(before);
+    }
+
+    @Nested
+    @OttlaTest(schemas = true)
+    class WithSmallBatches {
+        @Test
+        void aResetRemovesMoreSubjectsThanOneBatchCanName(
+                @SchemaRegistryUrl String own, Admin admin, OttlaControl kafka) throws Exception {
+            Registry registry = new Registry(own);
+            for (int subject = 0; subject < 20; subject++) {
+                assertThat(registry.register("x".repeat(400) + subject, "AVRO", "'int'"))
+                        .startsWith("200 ");
+            }
+            var topic = new ConfigResource(ConfigResource.Type.TOPIC, "_schemas");
+            var limit = new AlterConfigOp(new ConfigEntry("max.message.bytes", "4000"), AlterConfigOp.OpType.SET);
+            admin.incrementalAlterConfigs(Map.of(topic, List.of(limit))).all().get();
+
+            kafka.reset();
+
+            assertThat(registry.get("/subjects?deleted=true")).isEqualTo("200 []");
+        }
     }
 
     @Nested

@@ -125,15 +125,37 @@ public final class SchemaService implements Schemas {
 
     @Override
     public CompletableFuture<Void> clear() {
+        return clearInPortionsOf(CLEARED_AT_ONCE);
+    }
+
+    /** A portion is one batch. If the subjects' names make that batch too large, the portions are halved. */
+    private CompletableFuture<Void> clearInPortionsOf(int changesMax) {
         Function<SchemaTopic, Outcome> some = topic -> {
             List<Change> changes = new Deletion(topic.registry())
-                    .ofEverything().stream().limit(CLEARED_AT_ONCE).toList();
+                    .ofEverything().stream().limit(changesMax).toList();
             return new Outcome(null, changes.isEmpty() ? List.of() : topic.recordsFor(changes));
         };
         return untilClosed(catchUps.begin()
                 .thenCompose(reading -> change(reading, some, Actor.THIS_NODE))
-                .thenCompose(
-                        outcome -> outcome.records().isEmpty() ? CompletableFuture.completedFuture(null) : clear()));
+                .handle((outcome, failure) -> {
+                    if (failure != null) {
+                        return changesMax > 1 && isTooLarge(failure)
+                                ? clearInPortionsOf(changesMax / 2)
+                                : CompletableFuture.<Void>failedFuture(failure);
+                    }
+                    return outcome.records().isEmpty()
+                            ? CompletableFuture.<Void>completedFuture(null)
+                            : clearInPortionsOf(changesMax);
+                })
+                .thenCompose(rest -> rest));
+    }
+
+    private static boolean isTooLarge(Throwable failure) {
+        return causeOf(failure) instanceof Refusal refusal && refusal.reason() == Reason.TOO_LARGE;
+    }
+
+    private static Throwable causeOf(Throwable failure) {
+        return failure instanceof CompletionException ? failure.getCause() : failure;
     }
 
     /** Answers a request of the API. The result does not fail. */
@@ -183,7 +205,7 @@ public final class SchemaService implements Schemas {
     }
 
     private static Response errorFor(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = causeOf(failure);
         if (cause instanceof Refusal refusal) {
             return Response.error(refusal.reason(), refusal.getMessage());
         }
