@@ -152,6 +152,10 @@ public final class PrivateTags {
     @CarriedBy({FetchRequest.class, FetchResponse.class})
     public static final int CHECKSUM = 15_002;
 
+    /** Tells a follower that the leader's log has no records between the fetch offset and the first batch. */
+    @CarriedBy(FetchResponse.PartitionData.class)
+    public static final int LEADING_GAP = 15_003;
+
     /** Asks the coordinators if they know a transaction that is open in a partition. */
     @CarriedBy({ListTransactionsRequest.class, ListTransactionsResponse.class})
     public static final int ORPHANS = 15_000;

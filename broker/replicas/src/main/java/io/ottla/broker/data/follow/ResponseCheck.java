@@ -1,6 +1,7 @@
 package io.ottla.broker.data.follow;
 
 import io.ottla.broker.data.partition.CompactionNews;
+import io.ottla.broker.data.partition.LeadingGap;
 import io.ottla.storage.epoch.LeaderEpochCache;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchCursor;
@@ -25,7 +26,7 @@ import java.util.Optional;
  *   diverging epoch       it contradicts the request        needs a second response
  *   log start             above the high watermark          needs a second response ({@link LogStartChecks})
  *   high watermark        negative                          beyond the follower's end: needs a second response
- *   batch's offset        it overlaps the next batch        after a gap: needs a second response, or the next batch
+ *   batch's offset        it overlaps the next batch        after a gap: needs a second response, the next batch or a {@link LeadingGap}
  *   batch's leader epoch  unknown, or out of order          if unexpected: needs a second response, or the next batch
  * </pre>
  */
@@ -182,7 +183,8 @@ final class ResponseCheck {
                     break;
                 }
                 // If the request's offset was corrupted, the later batches fit a wrong first batch.
-                boolean isOffsetSure = batch.baseOffset() == end || (intactBytes > 0 && next != null);
+                boolean isOffsetSure = batch.baseOffset() == end
+                        || (intactBytes > 0 ? next != null : new LeadingGap(end, batch.baseOffset()).isIn(response));
                 if (!(isOffsetSure && isEpochSure(lastEpoch, batch, next, follower))
                         && !follower.hasHeard(claimOf(batch))) {
                     claim = Optional.of(claimOf(batch));

@@ -3,6 +3,7 @@ package io.ottla.broker.data.follow;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.CompactionNews;
+import io.ottla.broker.data.partition.LeadingGap;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.Shard;
@@ -157,6 +158,11 @@ final class FollowerScript implements StuckFollowers {
                     long offset = Long.parseLong(value);
                     var update = new CompactionNews(new CompactionMarks(offset, offset), 0);
                     response.unknownTaggedFields(List.of(update.toField()));
+                }
+                case "gap" -> {
+                    String[] offsets = value.split("-", -1);
+                    var gap = new LeadingGap(Long.parseLong(offsets[0]), Long.parseLong(offsets[1]));
+                    response.unknownTaggedFields(List.of(gap.toField()));
                 }
                 default -> throw new IllegalArgumentException(argument);
             }

@@ -9,6 +9,7 @@ import io.ottla.broker.data.partition.CompactionNews;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.BufferRecords;
+import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.FetchResponse.FetchableTopicResponse;
@@ -80,7 +81,11 @@ final class FetchAnswers {
                 .records(fetched.records() == null ? BufferRecords.EMPTY : fetched.records());
         Optional<CompactionNews> compaction = fetched.offsets().compaction();
         if (compaction.isPresent() && version >= FIRST_VERSION_WITH_TAGS) {
-            data.unknownTaggedFields(List.of(compaction.get().toField()));
+            RawTaggedField update = compaction.get().toField();
+            data.unknownTaggedFields(fetched.offsets()
+                    .gap()
+                    .map(gap -> List.of(update, gap.toField()))
+                    .orElse(List.of(update)));
         }
         fetched.readReplica().ifPresent(data::preferredReadReplica);
         fetched.divergingEpoch()

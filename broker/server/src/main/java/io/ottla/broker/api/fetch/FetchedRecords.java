@@ -3,6 +3,7 @@ package io.ottla.broker.api.fetch;
 import io.ottla.broker.data.fetchsession.FetchTarget;
 import io.ottla.broker.data.fetchsession.FetchedPartition;
 import io.ottla.broker.data.partition.CompactionNews;
+import io.ottla.broker.data.partition.LeadingGap;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.segment.AbortedTransaction;
@@ -39,8 +40,16 @@ record FetchedRecords(
 
     /** The offsets that the client gets with the records. */
     record Offsets(
-            long highWatermark, long lastStableOffset, long logStartOffset, Optional<CompactionNews> compaction) {
-        static final Offsets UNKNOWN = new Offsets(-1, -1, -1, Optional.empty());
+            long highWatermark,
+            long lastStableOffset,
+            long logStartOffset,
+            Optional<CompactionNews> compaction,
+            Optional<LeadingGap> gap) {
+        static final Offsets UNKNOWN = new Offsets(-1, -1, -1, Optional.empty(), Optional.empty());
+
+        Offsets with(Optional<LeadingGap> found) {
+            return new Offsets(highWatermark, lastStableOffset, logStartOffset, compaction, found);
+        }
     }
 
     static FetchedRecords failed(FetchTarget target, ErrorCode error) {

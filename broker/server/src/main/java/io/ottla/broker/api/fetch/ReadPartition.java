@@ -5,6 +5,7 @@ import io.ottla.broker.data.partition.Arrival;
 import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.CompactionNews;
 import io.ottla.broker.data.partition.Isolation;
+import io.ottla.broker.data.partition.LeadingGap;
 import io.ottla.broker.data.partition.LocalBatches;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.RecordSources;
@@ -58,7 +59,7 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
     }
 
     private FetchedRecords read(Batches batches, int maxBytes, AtLeast atLeast, long nowMs) {
-        FetchedRecords.Offsets offsets = offsets();
+        FetchedRecords.Offsets offsets = offsetsWithGap();
         ReadResult result = batches.read(maxBytes, atLeast);
         if (result instanceof ReadResult.OffsetOutOfRange) {
             return isAheadOfMirror()
@@ -188,6 +189,16 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 && asked.knownHighWatermark() < Math.min(asked.fetchOffset(), offsets.highWatermark());
     }
 
+    /** Looks for a gap only if a follower catches up with a compacted log. */
+    private FetchedRecords.Offsets offsetsWithGap() {
+        FetchedRecords.Offsets offsets = offsets();
+        boolean mayHaveGap = terms.fromFollower()
+                && offsets.compaction().isPresent()
+                && asked.fetchOffset() >= offsets.logStartOffset()
+                && asked.fetchOffset() < offsets.highWatermark();
+        return mayHaveGap ? offsets.with(LeadingGap.at(partition, asked.fetchOffset())) : offsets;
+    }
+
     private FetchedRecords.Offsets offsets() {
         // A consumer's lag counts only the records that are due.
         long limit = terms.isolation() == Isolation.LOG_END
@@ -197,7 +208,8 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 Math.min(limit, partition.highWatermark()),
                 Math.min(limit, partition.log().lastStableOffset()),
                 partition.log().logStartOffset(),
-                terms.fromFollower() || terms.isForRepair() ? CompactionNews.of(partition) : Optional.empty());
+                terms.fromFollower() || terms.isForRepair() ? CompactionNews.of(partition) : Optional.empty(),
+                Optional.empty());
     }
 
     /** The error for this fetch, or {@link ErrorCode#NONE}. */

@@ -148,7 +148,8 @@ final class SimulatedConnections implements PeerCalls {
                 fetch.responses()
                         .forEach(topic -> topic.partitions()
                                 .forEach(data -> data.unknownTaggedFields(data.unknownTaggedFields().stream()
-                                        .filter(field -> field.tag() != PrivateTags.COMPACTION)
+                                        .filter(field -> field.tag() != PrivateTags.COMPACTION
+                                                && field.tag() != PrivateTags.LEADING_GAP)
                                         .toList())));
             }
             ByteBuffer bytes = ByteBuffer.allocate(response.size(version));
