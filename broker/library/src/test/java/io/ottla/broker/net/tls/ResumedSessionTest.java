@@ -16,6 +16,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -81,7 +82,9 @@ class ResumedSessionTest {
         Instant end = Instant.now().plusSeconds(lifeS);
         issueClientCertificate(end);
         List<SSLContext> clients = List.of(client("TLSv1.2"), client("TLSv1.3"));
-        boolean haveConnected = clients.stream().allMatch(client -> isServed(client, port) && isServed(client, port));
+        // The second connection of a client resumes the session of its first.
+        boolean haveConnected =
+                Stream.concat(clients.stream(), clients.stream()).allMatch(client -> isServed(client, port));
         Await.until(() -> Instant.now().isAfter(end.plusSeconds(1)));
         return haveConnected ? clients : clientsWithExpiredCertificate(port, 2 * lifeS);
     }
