@@ -45,6 +45,9 @@ final class LogFile {
     boolean listed;
     boolean wasUsed;
 
+    /** The size after a cut that waits for its step; the largest value while no cut waits. */
+    private long dueSizeBytes = Long.MAX_VALUE;
+
     LogFile(FilePool pool, Path folder, long baseOffset, Kind kind) {
         this(pool, folder, new SegmentFileName(baseOffset, kind, Stage.LIVE));
     }
@@ -225,12 +228,21 @@ final class LogFile {
     void cut(long sizeBytes, FileSteps steps) throws IOException {
         PinnedFile file = opened();
         BackgroundWrite.Step forceClosed = apart(Disk.Mode.WRITE, Fsync::once);
-        steps.change(() -> truncate(sizeBytes));
+        dueSizeBytes = sizeBytes;
+        steps.change(() -> {
+            dueSizeBytes = Long.MAX_VALUE;
+            truncate(sizeBytes);
+        });
         steps.sync(() -> {
             if (!file.forceIfOpen()) {
                 forceClosed.run();
             }
         });
+    }
+
+    /** The file's size, without the bytes that a {@link #cut} has yet to remove. */
+    long remainingBytes() throws IOException {
+        return Math.min(opened().file().size(), dueSizeBytes);
     }
 
     /** Closes the file as soon as nothing else has it pinned. The next use opens it again. */

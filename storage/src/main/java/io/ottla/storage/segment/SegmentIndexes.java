@@ -226,7 +226,7 @@ final class SegmentIndexes {
     /** A bad sector hides the end of the time index, so the batches must tell their largest timestamp. */
     private void readLaterTimestamps() throws IOException {
         BatchScan scan = new BatchScan(ByteBuffer.allocate(SCAN_BYTES));
-        int sizeBytes = (int) log.opened().file().size();
+        int sizeBytes = (int) log.remainingBytes();
         boolean found = new BatchFinder(log, offsets, baseOffset).start(scan, maxTimestampOffset, sizeBytes);
         boolean hasReadError = scan.isReadError();
         while (found) {

@@ -85,7 +85,7 @@ public final class LogTruncation implements LogGuard.Undo {
         }
         log.noteTruncated(offset);
         log.epochs.endAt(offset);
-        log.health.keepWithin(log.logStartOffset(), offset);
+        steps.change(log.health.keepWithinAndReportLater(log.logStartOffset(), offset)::run);
         if (!log.producers.undoFrom(offset)) {
             rebuildProducers(replay, nowMs);
         }
@@ -220,7 +220,7 @@ public final class LogTruncation implements LogGuard.Undo {
         log.segmentList.forceIn(steps);
         forceNames(steps);
         log.noteRestarted(offset);
-        log.health.keepWithin(offset, offset);
+        steps.change(log.health.keepWithinAndReportLater(offset, offset)::run);
         flusher.noteRestarted(offset);
     }
 

@@ -7,6 +7,7 @@ import io.ottla.storage.log.Rebuild;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * How far a log can be trusted, and which of its offsets are damaged or missing. Belongs to the log's thread. The log
@@ -193,6 +194,19 @@ public final class LogHealth {
         }
         rebuild = rebuild.map(progress -> progress.within(logStartOffset, logEndOffset));
         change(trust, within(damage, logStartOffset, logEndOffset), within(lasting, logStartOffset, logEndOffset));
+    }
+
+    /**
+     * Like {@link #keepWithin}, but the listener hears of the change only from the returned task. A truncation runs the
+     * task once its files have followed, since a kill could bring the damaged records back until then.
+     */
+    public Runnable keepWithinAndReportLater(long logStartOffset, long logEndOffset) {
+        Runnable listener = onChange;
+        AtomicBoolean hasChanged = new AtomicBoolean();
+        onChange = () -> hasChanged.set(true);
+        keepWithin(logStartOffset, logEndOffset);
+        onChange = listener;
+        return listener != null && hasChanged.get() ? listener : () -> {};
     }
 
     private static List<OffsetRange> within(List<OffsetRange> ranges, long logStartOffset, long logEndOffset) {
