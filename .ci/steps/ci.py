@@ -45,9 +45,10 @@ def after_each_change(suite: Suite) -> Iterator[Step]:
     def step(name: str, command: list[str], counts_tests: bool) -> Step:
         return Step(name, lambda _: command, counts_tests, places=1, seed=FIRST_SEED)
 
+    # Late in a release, the linter reads most files, and is the slowest step.
+    yield step("lint-java", [*LINT_JAVA, FORMER_RELEASE], False)
     for name, tests in grouped(suite).items():
         yield step(name, [*JUNIT, *OPTIONS, "-Dottla.tier=full", *(choice for test in tests for choice in in_ci(test))], True)
-    yield step("lint-java", [*LINT_JAVA, FORMER_RELEASE], False)
 
 
 def command(suite: Suite) -> Command:

@@ -17,7 +17,7 @@ from suite import Suite
 
 ERROR_PRONE_JARS = CHECKOUT / "target/style/error-prone-classpath"
 
-# Linux limits the length of an argument. With more files than this, the formatter and Checkstyle read all files.
+# Linux limits the length of an argument. So more files than this take several runs of the formatter and Checkstyle.
 NAMED_FILES_MAX = 1000
 
 # These are built without the root POM, or against old clients.
@@ -30,8 +30,8 @@ JAVAC_OPTIONS = [
 
 
 def has_style(files: list[str], jdk: str) -> bool:
-    """Runs the formatter and Checkstyle, and has Maven list the jars of Error Prone."""
-    named = [f"-Dstyle.files={','.join(files)}"] if len(files) <= NAMED_FILES_MAX else []
+    """Runs the formatter and Checkstyle, and has Maven list the jars of Error Prone. Without files, they read all files."""
+    named = [f"-Dstyle.files={','.join(files)}"] if files else []
     command = ["mvn", *QUIET, "-f", "pom-style.xml", "-Pstyle", "dependency:build-classpath", "verify"]
     command += [f"-Dmdep.outputFile={ERROR_PRONE_JARS}", *named]
     return subprocess.run(command, cwd=CHECKOUT, env={**os.environ, "JAVA_HOME": jdk}).returncode == 0
@@ -78,7 +78,8 @@ def main(commit: str = "") -> int:
     files = sorted(file for file in chosen if (CHECKOUT / file).exists())
     print(f"checking {len(files)} Java files", flush=True)
     jdk = newest_jdk()
-    return 0 if not files or all([has_style(files, jdk), passes_error_prone(files, jdk)]) else 1
+    portions = [files[first:first + NAMED_FILES_MAX] for first in range(0, len(files), NAMED_FILES_MAX)] if commit else [[]]
+    return 0 if not files or all([*(has_style(portion, jdk) for portion in portions), passes_error_prone(files, jdk)]) else 1
 
 
 if __name__ == "__main__":

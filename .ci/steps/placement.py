@@ -42,7 +42,7 @@ MOVED_TO_LONG = """
     datafolder.DamagedFiles datafolder.StoredTieredCluster cluster.FailedLogInCluster cluster.ReplicationMetrics
     console.StartPageOfCluster console.QueueBacklog console.Https prometheus.AbsentWhenOff
     cli.AdoptedLog cli.ApplyProgram cli.BackupUpkeep cli.CommandRehearsal cli.HungBroker cli.Mirror cli.StatusOfCluster
-    simulation.SickDisk simulation.CostOfReturn s3.S3Store
+    simulation.SickDisk simulation.CostOfReturn simulation.FlippedBits s3.S3Store
 """
 
 # Classes that do more in .ci/long, by their tier or by a fresh seed. So they run there even if .ci/run has them.
