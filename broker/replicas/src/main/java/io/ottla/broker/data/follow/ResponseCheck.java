@@ -184,7 +184,10 @@ final class ResponseCheck {
                 }
                 // If the request's offset was corrupted, the later batches fit a wrong first batch.
                 boolean isOffsetSure = batch.baseOffset() == end
-                        || (intactBytes > 0 ? next != null : new LeadingGap(end, batch.baseOffset()).isIn(response));
+                        || (!awaitsCommit(response, follower)
+                                && (intactBytes > 0
+                                        ? next != null
+                                        : new LeadingGap(end, batch.baseOffset()).isIn(response)));
                 if (!(isOffsetSure && isEpochSure(lastEpoch, batch, next, follower))
                         && !follower.hasHeard(claimOf(batch))) {
                     claim = Optional.of(claimOf(batch));
@@ -216,6 +219,15 @@ final class ResponseCheck {
         long told = response.highWatermark();
         long commitOffset = told <= endOffset ? told : Math.min(endOffset, follower.lastLeaderHighWatermark());
         return new Verdict.Offsets(commitOffset, told, response.logStartOffset());
+    }
+
+    /**
+     * True if the follower has records that only a second response can commit. A gap must wait for that response, since a
+     * gap may make the log stale, which ends its fetches. Other replicas could then not read those records for a repair.
+     */
+    private static boolean awaitsCommit(PartitionData response, Follower follower) {
+        long committed = Math.min(response.highWatermark(), follower.asked().offset());
+        return Math.max(follower.highWatermark(), follower.lastLeaderHighWatermark()) < committed;
     }
 
     private static Claim claimOf(RecordBatch batch) {
