@@ -135,19 +135,14 @@ public final class SchemaService implements Schemas {
                     .ofEverything().stream().limit(changesMax).toList();
             return new Outcome(null, changes.isEmpty() ? List.of() : topic.recordsFor(changes));
         };
-        return untilClosed(catchUps.begin()
+        CompletableFuture<Integer> nextMax = catchUps.begin()
                 .thenCompose(reading -> change(reading, some, Actor.THIS_NODE))
-                .handle((outcome, failure) -> {
-                    if (failure != null) {
-                        return changesMax > 1 && isTooLarge(failure)
-                                ? clearInPortionsOf(changesMax / 2)
-                                : CompletableFuture.<Void>failedFuture(failure);
-                    }
-                    return outcome.records().isEmpty()
-                            ? CompletableFuture.<Void>completedFuture(null)
-                            : clearInPortionsOf(changesMax);
-                })
-                .thenCompose(rest -> rest));
+                .thenApply(outcome -> outcome.records().isEmpty() ? 0 : changesMax)
+                .exceptionallyCompose(failure -> changesMax > 1 && isTooLarge(failure)
+                        ? CompletableFuture.completedFuture(changesMax / 2)
+                        : CompletableFuture.failedFuture(failure));
+        return untilClosed(nextMax.thenCompose(
+                next -> next == 0 ? CompletableFuture.completedFuture(null) : clearInPortionsOf(next)));
     }
 
     private static boolean isTooLarge(Throwable failure) {

@@ -14,9 +14,9 @@ import java.security.KeyStore;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -83,8 +83,9 @@ class ResumedSessionTest {
         issueClientCertificate(end);
         List<SSLContext> clients = List.of(client("TLSv1.2"), client("TLSv1.3"));
         // The second connection of a client resumes the session of its first.
-        boolean haveConnected =
-                Stream.concat(clients.stream(), clients.stream()).allMatch(client -> isServed(client, port));
+        boolean haveConnected = clients.stream()
+                .flatMap(client -> Collections.nCopies(2, client).stream())
+                .allMatch(client -> isServed(client, port));
         Await.until(() -> Instant.now().isAfter(end.plusSeconds(1)));
         return haveConnected ? clients : clientsWithExpiredCertificate(port, 2 * lifeS);
     }
