@@ -56,6 +56,18 @@ class ReplicaCheckTest {
     }
 
     @Test
+    void anEpochThatHasFallenIsNotBlamedOnTheBatchBeforeIt() throws IOException {
+        copy(5, 5, 5);
+        bed.restart();
+        flip(1, 8 * 15 + 2);
+        bed.disk = bed.simulatedDisk().afterKill();
+        bed.open(0, 0, false);
+
+        assertThat(bed.log.health().damage()).noneMatch(range -> range.contains(0));
+        assertThat(check(0)).contains(new OffsetRange(1, 2));
+    }
+
+    @Test
     void aDamagedEpochDoesNotHideLaterOnesAfterAKill() throws IOException {
         copy(1, 1, 1, 2);
         flip(1, 8 * 13);

@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.slf4j.Logger;
 
 /**
@@ -90,7 +91,10 @@ final class EpochRecovery {
 
     void note(RecordBatch batch) {
         int epoch = batch.partitionLeaderEpoch();
-        if (first != null && epoch >= 0 && LeaderEpochCache.standsOut(first.epochBefore(), latestEpoch(), epoch)) {
+        if (first != null
+                && epoch >= 0
+                && LeaderEpochCache.standsOut(first.epochBefore(), latestEpoch(), epoch)
+                && !isInFile(latestEpoch(), first.baseOffset())) {
             // The CRC does not cover the epoch. One that is too high would hide all later ones.
             LOG.warn(
                     "The batch at offset {} in {} is damaged: its leader epoch {} is out of order",
@@ -107,6 +111,14 @@ final class EpochRecovery {
             epochs.assign(epoch, batch.baseOffset());
         }
         readUpTo = batch.nextOffset();
+    }
+
+    /**
+     * Of two batches whose epochs fall, either may be the damaged one. If the file confirms the first, the first read finds
+     * the damage of the second.
+     */
+    private boolean isInFile(int epoch, long offset) {
+        return new LeaderEpochCache(doubtful).epochForOffset(offset).equals(OptionalInt.of(epoch));
     }
 
     /** True if neither the file nor an earlier batch has this epoch or a later one. */
