@@ -34,6 +34,7 @@ final class Replay {
     private int recordEpoch = RecordBatch.NO_LEADER_EPOCH;
 
     private long foundMark = Mark.NONE;
+    private boolean isConfirmed;
     private boolean isOutrun;
     private boolean hasWarned;
 
@@ -59,8 +60,17 @@ final class Replay {
         return lastEpoch;
     }
 
+    /**
+     * Compares the pass's start and end with those in its first fetch, since a faulty network can change the offsets of
+     * one response. Returns false if they differ. Later fetches change nothing.
+     */
+    boolean tryToConfirm(long logStartOffset, long lastStableOffset) {
+        isConfirmed |= logStartOffset == startOffset && lastStableOffset >= loadedOffset;
+        return isConfirmed;
+    }
+
     boolean isLoaded() {
-        return nextOffset >= loadedOffset;
+        return isConfirmed && nextOffset >= loadedOffset;
     }
 
     /** True if compaction has removed records that came after the load. A tombstone may have been among them. */

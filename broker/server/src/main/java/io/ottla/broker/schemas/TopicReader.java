@@ -155,7 +155,8 @@ final class TopicReader {
                     brokers.offsetAt(PartitionReads.LATEST, leader, deadline),
                     () -> wantedMark);
             source = leader;
-        } else if (!fetch(leader, deadline) || replay.isOutrun()) {
+        }
+        if (!fetch(leader, deadline) || replay.isOutrun()) {
             LOG.info("The schema registry reads {} anew, since it was truncated or compacted", SchemaTopic.NAME);
             replay = null;
             return true;
@@ -192,6 +193,9 @@ final class TopicReader {
             return false;
         }
         UnavailableException.ifError(leader.id(), data.errorCode());
+        if (!replay.tryToConfirm(data.logStartOffset(), data.lastStableOffset())) {
+            return false;
+        }
         take(data);
         source = leader;
         return true;

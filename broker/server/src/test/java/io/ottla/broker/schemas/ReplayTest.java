@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Batches that only other writers leave in the topic. */
@@ -25,6 +26,11 @@ class ReplayTest {
     private static final long PRODUCER = 7;
 
     private final Replay replay = new Replay(SchemaTopic.EMPTY, 0, 3, () -> Mark.NONE);
+
+    @BeforeEach
+    void confirm() {
+        assertThat(replay.tryToConfirm(0, 3)).isTrue();
+    }
 
     private static BatchBuilder schema(long offset, String subject) {
         String place = "\"subject\":\"" + subject + "\",\"version\":1,";

@@ -58,6 +58,21 @@ class SchemaAgreementTest {
     }
 
     @Test
+    void aFlippedStartOrEndOfTheTopicHidesNoSchemaAndWastesNoId() {
+        registry.register(1, "first");
+        int node = after(registry.leader());
+        cluster.flips().begin(new BitFlip(BitFlip.Traffic.REPLICATION, ResponseField.LISTED_OFFSET, BitFlip.Bits.HIGH));
+        for (int start = 1; start <= 8; start++) {
+            cluster.host(node).kill();
+            assertThat(registry.insist(node, get("/schemas/ids/1/schema")).body())
+                    .isEqualTo("first");
+            assertThat(SimulatedRegistry.idIn(registry.insist(node, registration("s" + start, "s" + start))))
+                    .isEqualTo(start + 1);
+        }
+        assertThat(cluster.flips().count()).isPositive();
+    }
+
+    @Test
     void aDeposedLeaderServesKnownIdsAndDeniesNoNewSubject() {
         registry.register(1, "a");
         int deposed = registry.leader();
