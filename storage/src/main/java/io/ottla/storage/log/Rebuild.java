@@ -20,6 +20,11 @@ public record Rebuild(long nextOffset, long fetchedEndOffset, long cleanedOffset
         this(nextOffset, fetchedEndOffset, 0, 0);
     }
 
+    /** Takes all records from the leader, since the log has skipped values for later ones that the partition has lost. */
+    public static Rebuild ofSkippedValues(long logStartOffset, long logEndOffset) {
+        return new Rebuild(logStartOffset, logEndOffset, 0, logEndOffset);
+    }
+
     /** @param numbers those of the file's name */
     public static Rebuild of(List<Long> numbers) {
         return new Rebuild(numbers.get(0), numbers.get(1), numbers.get(2), numbers.get(3));

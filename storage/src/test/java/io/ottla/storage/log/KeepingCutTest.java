@@ -184,10 +184,40 @@ class KeepingCutTest {
 
     @ParameterizedTest
     @CsvSource({"delete, 8, 8", "compact, 9, 9", "compact, 8, 0"})
-    void aCompactedLogThatLosesCommittedRecordsIsCopiedWhole(String policy, long offset, long end) {
+    void aReversalCopiesACompactedLogWholeIfItLosesCommittedRecords(String policy, long offset, long end) {
+        fill(LogTestBed.simulated(1).with("cleanup.policy", policy));
+        cut(offset, CutFile.Reason.REVERSED);
+        assertThat(bed.log.logEndOffset()).isEqualTo(end);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"delete, 8, false", "compact, 9, false", "compact, 8, true", "compact, 0, false"})
+    void aCompactedFollowerThatLosesCommittedRecordsRebuildsTheOthers(String policy, long offset, boolean rebuilds) {
         fill(LogTestBed.simulated(1).with("cleanup.policy", policy));
         cut(offset, CutFile.Reason.DIVERGED);
-        assertThat(bed.log.logEndOffset()).isEqualTo(end);
+        assertThat(bed.log.logEndOffset()).isEqualTo(offset);
+        assertThat(bed.log.rebuilds().unfitRange())
+                .isEqualTo(rebuilds ? Optional.of(new OffsetRange(0, offset)) : Optional.empty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noCrashLeavesACompactedLogShorterWithoutItsRebuild(boolean losesPower) {
+        boolean hasCrashed = true;
+        for (int operation = 1; hasCrashed; operation++) {
+            fill(LogTestBed.simulated(operation).with("cleanup.policy", "compact"));
+            SimulatedDisk disk = bed.simulatedDisk();
+            disk.crashIn(disk.operations() + operation);
+            hasCrashed = crashes(() -> cut(6, CutFile.Reason.DIVERGED));
+            bed.disk = losesPower ? disk.afterPowerLoss() : disk.afterKill();
+            bed.open(0, RECORDS, false);
+
+            if (bed.log.logEndOffset() < RECORDS) {
+                assertThat(bed.log.rebuilds().unfitRange())
+                        .as("operation %d", operation)
+                        .hasValue(new OffsetRange(0, 6));
+            }
+        }
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.Optional;
  * The slow part of a cut, which any thread may {@link #run}. See {@link LogCuts}.
  *
  * @param offset the log's end after the cut
+ * @param needsRebuild true if the remaining records may lack values that only the removed ones have replaced
  * @param pieces the parts of segments that the cut removes, ascending. Only the first may begin within its segment
  * @param rewrites how often the log had been compacted or truncated when the task was made
  * @param replay empty if the producers at {@code offset} are quickly found
@@ -28,6 +29,7 @@ public record CutTask(
         Path folder,
         long offset,
         CutFile.Reason reason,
+        boolean needsRebuild,
         List<Piece> pieces,
         long rewrites,
         Optional<ReplayTask> replay) {

@@ -5,10 +5,12 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.Loggers;
+import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.compact.LogCompactor;
 import io.ottla.storage.log.read.ColdReads;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.ReplayTask;
 import io.ottla.storage.log.state.TruncationSteps;
 import io.ottla.storage.segment.BackgroundWrite;
@@ -93,14 +95,19 @@ public final class LogCuts {
     public CutTask begin(long offset, CutFile.Reason reason, long nowMs) {
         cutter.appender.writeUnder(guard);
         compactor.cancel();
-        return guard.runRepeatable("truncating", () -> plan(startOfCut(offset, reason), reason, nowMs));
+        boolean losesValues = reason == CutFile.Reason.DIVERGED && isCompactedBeyond(offset);
+        return guard.runRepeatable("truncating", () -> plan(startOfCut(offset, reason), reason, losesValues, nowMs));
     }
 
     private long startOfCut(long offset, CutFile.Reason reason) throws IOException {
         if (reason == CutFile.Reason.REPAIR) {
             return startOfRepair(offset);
         }
-        long startOffset = isCompactedBeyond(offset) ? Math.min(offset, log.logStartOffset()) : startOfGap(offset);
+        if (isCompactedBeyond(offset)) {
+            // The log of a reversal has no leader to rebuild it from, so it is copied whole.
+            return reason == CutFile.Reason.REVERSED ? Math.min(offset, log.logStartOffset()) : startOfRepair(offset);
+        }
+        long startOffset = startOfGap(offset);
         LogSegment segment = log.segments.get(Math.max(0, log.segments.floor(startOffset)));
         if (startOffset > segment.baseOffset() && segment.isRemoved()) {
             throw new CorruptLogException(new Damage(
@@ -133,7 +140,7 @@ public final class LogCuts {
 
     /**
      * True if the records to cut may have replaced earlier ones, here or in the log that they were copied from. The
-     * new leader still has the earlier ones, so all is copied again.
+     * new leader still has the earlier ones.
      */
     private boolean isCompactedBeyond(long offset) {
         return compactor.cleanedOffset().orElse(offset) > offset
@@ -162,7 +169,7 @@ public final class LogCuts {
                 floor, segment.headerBefore(offset).map(RecordBatch::nextOffset).orElse(floor));
     }
 
-    private CutTask plan(long offset, CutFile.Reason reason, long nowMs) throws IOException {
+    private CutTask plan(long offset, CutFile.Reason reason, boolean losesValues, long nowMs) throws IOException {
         // The time makes the names unique, even if the clock was set back.
         long cutMs = files().stream().mapToLong(file -> file.cutMs() + 1).reduce(nowMs, Math::max);
         boolean isWhole = removesAll(offset, reason);
@@ -183,6 +190,7 @@ public final class LogCuts {
                 log.folder,
                 offset,
                 reason,
+                losesValues && !isWhole && offset > log.logStartOffset(),
                 pieces,
                 coldReads.rewrites(),
                 isWhole ? Optional.empty() : ReplayTask.before(offset, log, nowMs));
@@ -221,6 +229,7 @@ public final class LogCuts {
 
     /** Cuts the log and keeps nothing. Of the task, only the replay needs to have run. */
     public void truncate(CutTask task, long nowMs) {
+        Invariant.check(!task.needsRebuild(), "a cut that needs a rebuild keeps its records");
         cutter.beginTruncation(() -> {}, task.offset(), task.replay(), nowMs);
     }
 
@@ -258,6 +267,9 @@ public final class LogCuts {
         cutter.truncation.leaveJournal(steps);
         cutter.truncation.dropEmptyEnd(steps);
         steps.change(() -> delete(task.spare(), steps.nowMs()));
+        if (task.needsRebuild()) {
+            beginRebuild(task.offset(), steps);
+        }
         for (CutTask.Piece piece : task.pieces().reversed()) {
             steps.change(() -> keep(task, piece));
             if (piece.isWholeSegment() && piece.baseOffset() <= task.offset()) {
@@ -267,6 +279,15 @@ public final class LogCuts {
             }
         }
         cutter.truncation.forceNames(steps);
+    }
+
+    /** The remaining records stay until the leader's have replaced them, since a damaged leader may need them for its repair. */
+    private void beginRebuild(long endOffset, TruncationSteps steps) {
+        Rebuild rebuild = Rebuild.ofSkippedValues(log.logStartOffset(), endOffset);
+        log.health.noteRebuild(Optional.of(rebuild));
+        steps.change(() -> log.withRoom(() -> log.markFiles.store(rebuild)));
+        cutter.truncation.forceNames(steps);
+        steps.change(() -> log.markFiles.store(Mark.GAP_SOURCE));
     }
 
     private void keep(CutTask task, CutTask.Piece piece) throws IOException {

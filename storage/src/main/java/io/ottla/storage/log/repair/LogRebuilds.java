@@ -47,9 +47,9 @@ public final class LogRebuilds {
         fetchBelow(log.logEndOffset());
     }
 
-    /** Takes all records from the leader, since the log has skipped values for later ones that the partition has lost. */
+    /** Begins a rebuild {@link Rebuild#ofSkippedValues of skipped values}. */
     public void fetchSkippedValues() {
-        change(new Rebuild(log.logStartOffset(), log.logEndOffset(), 0, log.logEndOffset()));
+        change(Rebuild.ofSkippedValues(log.logStartOffset(), log.logEndOffset()));
     }
 
     /**
@@ -200,12 +200,7 @@ public final class LogRebuilds {
     }
 
     private void store(Rebuild progress) throws IOException {
-        log.markFiles.store(
-                Mark.REBUILD,
-                progress.nextOffset(),
-                progress.fetchedEndOffset(),
-                progress.cleanedOffset(),
-                progress.unfitEndOffset());
+        log.markFiles.store(progress);
         log.health.noteRebuild(Optional.of(progress));
     }
 }

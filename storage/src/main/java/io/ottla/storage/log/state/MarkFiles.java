@@ -1,6 +1,7 @@
 package io.ottla.storage.log.state;
 
 import io.ottla.storage.disk.ShortageException;
+import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.TierConfig;
 import java.io.IOException;
 import java.util.List;
@@ -27,6 +28,15 @@ public final class MarkFiles {
         if (!marks.equals(before)) {
             log.noteNamesChanged();
         }
+    }
+
+    public void store(Rebuild progress) throws IOException {
+        store(
+                Mark.REBUILD,
+                progress.nextOffset(),
+                progress.fetchedEndOffset(),
+                progress.cleanedOffset(),
+                progress.unfitEndOffset());
     }
 
     /** Notes the removed offset of a log that has no file for it. */

@@ -69,6 +69,7 @@ final class FollowerCuts {
             then.ended(LOG_FAILED);
         } else if (reason != CutFile.Reason.REVERSED
                 && partition.leadership().inSync()
+                && !task.get().needsRebuild()
                 && task.get().offset() >= log.highWatermark()) {
             // The leader was elected from the same in-sync replicas, so it has all committed records. Producers wait
             // for this follower.

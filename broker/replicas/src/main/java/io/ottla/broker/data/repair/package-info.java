@@ -24,6 +24,8 @@
  *   <tr><td>A follower has copied past values that later records had replaced, and an unclean election has lost those later
  *           records
  *       <td>the part that it had copied <td>catches up first, and can be in sync
+ *   <tr><td>A follower truncates records with which compaction has replaced earlier ones
+ *       <td>the part before the divergence <td>catches up first, and can be in sync
  *   <tr><td>A start has read the producers' state from damaged batches
  *       <td>nothing: the later segments are copied locally, to read that state again <td>stays in sync
  * </table>
