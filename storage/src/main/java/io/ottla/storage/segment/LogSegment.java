@@ -315,6 +315,11 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         return indexes.knowsMaxTimestamp();
     }
 
+    /** True if read errors hide batches, which may be newer than the last result of {@link #maxTimestamp}. */
+    public boolean hasHiddenTimestamps() {
+        return indexes.hasHiddenTimestamps();
+    }
+
     /** The last offset of the first batch that has the largest timestamp. */
     public long maxTimestampOffset() throws IOException {
         return indexes.maxTimestampOffset();

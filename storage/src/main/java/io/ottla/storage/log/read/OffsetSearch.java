@@ -68,7 +68,7 @@ public final class OffsetSearch {
             if (!mayLookAt(segment)) {
                 return new TimestampSearch.Unfinished(segment.baseOffset());
             }
-            if (segment.maxTimestamp() >= timestampMs) {
+            if (mayReach(segment, timestampMs)) {
                 TimestampSearch result = search(segment, timestampMs, startOffset);
                 if (!(result instanceof TimestampSearch.NothingFound)) {
                     return result;
@@ -76,6 +76,11 @@ public final class OffsetSearch {
             }
         }
         return new TimestampSearch.NothingFound();
+    }
+
+    /** A segment whose timestamps are hidden is searched, so that the search fails at the bad sector and skips no record. */
+    private static boolean mayReach(LogSegment segment, long timestampMs) throws IOException {
+        return segment.maxTimestamp() >= timestampMs || segment.hasHiddenTimestamps();
     }
 
     private boolean mayLookAt(LogSegment segment) {
@@ -130,7 +135,7 @@ public final class OffsetSearch {
     private Optional<RecordBatch> findBatch(long timestampMs, long fromOffset) throws IOException {
         for (int i = Math.max(0, log.segments.floor(fromOffset)); i < log.segments.count(); i++) {
             LogSegment segment = log.segments.get(i);
-            if (segment.maxTimestamp() >= timestampMs) {
+            if (mayReach(segment, timestampMs)) {
                 Optional<BatchPlace> place =
                         segment.find(Math.max(segment.offsetFloorOf(timestampMs), fromOffset), timestampMs);
                 if (place.isPresent()) {
@@ -173,6 +178,10 @@ public final class OffsetSearch {
         for (LogSegment segment : log.segments.view()) {
             if (segment.maxTimestamp() > newest.maxTimestamp()) {
                 newest = segment;
+            }
+            if (segment.hasHiddenTimestamps()) {
+                // This fails at the bad sector, which may have the newest record.
+                search(segment, Long.MAX_VALUE, log.logStartOffset());
             }
         }
         long largest = newest.maxTimestamp();

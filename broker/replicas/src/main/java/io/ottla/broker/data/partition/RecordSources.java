@@ -1,5 +1,6 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.read.FoundOffset;
 import io.ottla.storage.log.read.TimestampSearch;
 import java.util.Optional;
@@ -41,7 +42,21 @@ public final class RecordSources {
         long startOffset = Math.max(fromOffset, partition.log().logStartOffset());
         return isRemote(partition, startOffset)
                 ? remote.firstAtOrAfter(partition, timestampMs, startOffset)
-                : Arrival.of(partition.log().search().firstAtOrAfter(timestampMs, startOffset));
+                : Arrival.of(searchLocally(partition, timestampMs, startOffset));
+    }
+
+    private static TimestampSearch searchLocally(Partition partition, long timestampMs, long startOffset) {
+        PartitionLog log = partition.log();
+        TimestampSearch result = log.search().firstAtOrAfter(timestampMs, startOffset);
+        boolean awaitsRepair = log.health().isDamaged()
+                && partition.leadership().replicated()
+                && !partition.settings().acceptsLoss();
+        if (!awaitsRepair || result instanceof TimestampSearch.Unfinished) {
+            return result;
+        }
+        long foundOffset =
+                result instanceof TimestampSearch.Found found ? found.record().offset() : log.logEndOffset();
+        return log.coldReads().damageAt(foundOffset - 1).isPresent() ? new TimestampSearch.BehindDamage() : result;
     }
 
     /** Like {@link io.ottla.storage.log.read.OffsetSearch#maxTimestamp}, in both tiers. */

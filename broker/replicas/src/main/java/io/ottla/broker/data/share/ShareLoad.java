@@ -13,6 +13,7 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.text.LogText;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.read.TimestampSearch;
+import io.ottla.wire.api.ErrorCode;
 import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
@@ -142,6 +143,8 @@ final class ShareLoad implements ProgressWaits.Waiter {
             case TimestampSearch.Found found ->
                 () -> startAt(stored, Math.min(found.record().offset(), latest));
             case TimestampSearch.NothingFound nothing -> () -> startAt(stored, latest);
+            case TimestampSearch.BehindDamage damage ->
+                () -> share.loadFailed(ShareErrors.of(ErrorCode.KAFKA_STORAGE_ERROR));
             case TimestampSearch.Unfinished unfinished -> () -> search(stored, timestampMs, unfinished.nextOffset());
         };
     }

@@ -121,6 +121,7 @@ record OffsetLookup(
         return switch (result) {
             case TimestampSearch.Found found -> visible(partition, found.record());
             case TimestampSearch.NothingFound nothing -> Answer.of(Answer.NOTHING);
+            case TimestampSearch.BehindDamage damage -> Answer.failed(ErrorCode.KAFKA_STORAGE_ERROR);
             case TimestampSearch.Unfinished unfinished ->
                 Answer.goingOn(new OffsetLookup(
                         timestampMs, currentLeaderEpoch, replicaId, isolation, version, unfinished.nextOffset()));
