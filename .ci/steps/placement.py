@@ -23,7 +23,7 @@ JUNIT_TESTS = "ottla.junit.*"
 
 # The classes of those modules that run after each change. Most share one broker, and take a second or two.
 SMOKE_TESTS = """
-    differential.SameAnswers generated.* compat.acl.* compat.clients.Admin* clients.AutoCreation clients.ConsumerPosition clients.FetchLimits
+    differential.SameAnswers compat.acl.* compat.clients.Admin* clients.AutoCreation clients.ConsumerPosition clients.FetchLimits
     clients.OlderVersions clients.ProducedRecords clients.RefusedRecords clients.SaslClients
     badinput.Bad* badinput.IsolationLevel badinput.NoTimeLeft batches.GeneratedBatches
     crash.Kill cluster.KilledBrokers formats.Handover formats.FirstRelease formats.StoredSchemas tools.ReleaseUpgrade
