@@ -1,9 +1,12 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.read.FoundOffset;
 import io.ottla.storage.log.read.TimestampSearch;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Leads the readers of one shard to the tier that has their records. Owned by the shard. */
 public final class RecordSources {
@@ -56,7 +59,21 @@ public final class RecordSources {
         }
         long foundOffset =
                 result instanceof TimestampSearch.Found found ? found.record().offset() : log.logEndOffset();
-        return log.coldReads().damageAt(foundOffset - 1).isPresent() ? new TimestampSearch.BehindDamage() : result;
+        return followsDamage(log, foundOffset) ? new TimestampSearch.BehindDamage() : result;
+    }
+
+    /** True if no sound batch lies between damage and this offset. Compaction may have left a gap there. */
+    private static boolean followsDamage(PartitionLog log, long offset) {
+        OptionalLong damageEndOffset = log.health().damage().stream()
+                .filter(range -> range.fromOffset() < offset)
+                .mapToLong(OffsetRange::toOffset)
+                .max();
+        AtomicBoolean follows = new AtomicBoolean(damageEndOffset.isPresent());
+        damageEndOffset.ifPresent(endOffset -> log.walk().from(endOffset, first -> {
+            follows.set(first.lastOffset() >= offset);
+            return false;
+        }));
+        return follows.get();
     }
 
     /** Like {@link io.ottla.storage.log.read.OffsetSearch#maxTimestamp}, in both tiers. */

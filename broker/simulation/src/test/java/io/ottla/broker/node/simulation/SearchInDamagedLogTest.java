@@ -41,6 +41,10 @@ class SearchInDamagedLogTest {
         partition.fill(6);
         lastSegmentMs = partition.nowMs();
         partition.fill(1);
+        leadAloneAfter(damage);
+    }
+
+    private void leadAloneAfter(Runnable damage) {
         cluster.host(2).kill();
         partition.await("node 1 is alone in sync", () -> partition.state().isr().size() == 1);
         cluster.log().expectFindings();
@@ -69,6 +73,29 @@ class SearchInDamagedLogTest {
 
         partition.start(2);
         partition.await("node 1 answers", () -> search(secondSegmentMs).offset() == SECOND_SEGMENT);
+    }
+
+    @Test
+    void aSearchWaitsIfCompactionHasRemovedTheRecordAfterTheLostSegment() {
+        partition.create(List.of(1, 2));
+        KeyedWriter.COMPACTED.forEach(partition::configure);
+        partition.configure("min.insync.replicas", "1");
+        partition.fill(3);
+        secondSegmentMs = partition.nowMs();
+        partition.fill(3);
+        partition.append(partition.batch("replaced"));
+        partition.fill(2);
+        lastSegmentMs = partition.nowMs();
+        partition.append(partition.batch("replaced"));
+        partition.await("the old value is gone", () -> {
+            partition.fill(3);
+            cluster.run(500);
+            return !partition.offsets(1).contains(6L);
+        });
+        leadAloneAfter(() -> partition.lose(1, 1));
+
+        assertThat(search(secondSegmentMs).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+        assertThat(search(lastSegmentMs).offset()).isEqualTo(9);
     }
 
     @ParameterizedTest
