@@ -209,6 +209,19 @@ final class DamagedSegment {
         }
     }
 
+    /** True if a batch begins in this range, or if damage hides the answer. */
+    boolean mayHaveBatchIn(OffsetRange range) throws ShortageException {
+        try {
+            return segment.find(range.fromOffset())
+                    .filter(first -> first.baseOffset() < range.toOffset())
+                    .isPresent();
+        } catch (ShortageException passing) {
+            throw passing;
+        } catch (IOException | CorruptLogException unreadable) {
+            return true;
+        }
+    }
+
     /** True if the file had no further batch below {@code offset}. */
     boolean confirmsGapUpTo(long offset) {
         return claimedOffset().filter(claimed -> claimed == offset).isPresent();

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps the damaged bytes of the records that a repair leaves out, for {@code ottla salvage}. Each range of offsets gets a
+ * Keeps the bytes of the records that a repair leaves out, for {@code ottla salvage}. Each range of offsets gets a
  * {@link CutFile}, from the end of the batch before the range to the start of the batch after it. Owned by a {@link
  * SegmentRepair}.
  */
@@ -25,6 +25,7 @@ final class DroppedBytes {
     private final long nowMs;
     private final List<CutFile> files = new ArrayList<>();
     private List<OffsetRange> ranges = List.of();
+    private Optional<OffsetRange> surplus = Optional.empty();
 
     DroppedBytes(RepairPlan plan, long highWatermark, int committedEpoch, long nowMs) {
         this.plan = plan;
@@ -37,6 +38,11 @@ final class DroppedBytes {
         ranges = range.addedTo(ranges);
     }
 
+    /** Adds batches that a compacted source lacks. There may be thousands of such gaps, so one file spans them all. */
+    void addSurplus(OffsetRange gap) {
+        surplus = Optional.of(new OffsetRange(surplus.orElse(gap).fromOffset(), gap.toOffset()));
+    }
+
     /** The files that {@link #write} has written. */
     List<CutFile> files() {
         return files;
@@ -46,27 +52,32 @@ final class DroppedBytes {
     void write() throws IOException {
         LogSegment old = new LogSegment(plan.newPool(), plan.folder(), plan.segment(), 0, 0);
         try {
-            for (OffsetRange range : ranges.isEmpty() || !old.hasStoredBytes() ? List.<OffsetRange>of() : ranges) {
-                int start = endOfBatchBefore(old, range.fromOffset());
-                int end = startOfBatchFrom(old, range.toOffset());
-                if (start < end) {
-                    CutFile file = new CutFile(
-                            range.fromOffset(),
-                            nowMs,
-                            range.toOffset(),
-                            highWatermark,
-                            committedEpoch,
-                            CutFile.Reason.LOST);
-                    CutRecords.copy(
-                            plan.disk(),
-                            pathOf(file),
-                            end - start,
-                            (position, block) -> old.readAround(start + Math.toIntExact(position), block));
-                    files.add(file);
-                }
+            if ((ranges.isEmpty() && surplus.isEmpty()) || !old.hasStoredBytes()) {
+                return;
+            }
+            for (OffsetRange range : ranges) {
+                write(old, range, CutFile.Reason.LOST);
+            }
+            if (surplus.isPresent()) {
+                write(old, surplus.get(), CutFile.Reason.DIVERGED);
             }
         } finally {
             old.close();
+        }
+    }
+
+    private void write(LogSegment old, OffsetRange range, CutFile.Reason reason) throws IOException {
+        int start = endOfBatchBefore(old, range.fromOffset());
+        int end = startOfBatchFrom(old, range.toOffset());
+        if (start < end) {
+            CutFile file =
+                    new CutFile(range.fromOffset(), nowMs, range.toOffset(), highWatermark, committedEpoch, reason);
+            CutRecords.copy(
+                    plan.disk(),
+                    pathOf(file),
+                    end - start,
+                    (position, block) -> old.readAround(start + Math.toIntExact(position), block));
+            files.add(file);
         }
     }
 

@@ -3,6 +3,7 @@ package io.ottla.storage.log.repair;
 import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.CompactionMarks;
+import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.compact.LogCompactor;
 import io.ottla.storage.log.compact.SegmentSwap;
@@ -117,6 +118,7 @@ public final class LogRepairs {
                 damageIn(range).stream().allMatch(damage -> damage.toOffset() < range.toOffset())
                         || !log.segmentList.mayLackEnd(segment, range.toOffset()),
                 log.health.rebuild(),
+                followsDivergence(),
                 log.epochs.entries(),
                 log.config().segments(),
                 coldReads.rewrites());
@@ -127,6 +129,19 @@ public final class LogRepairs {
                 new RepairedProducers(log, compactor.everCleanedOffset(), nowMs),
                 new DroppedBytes(plan, log.highWatermark(), Math.max(0, committedEpoch), nowMs),
                 compactor.isCompacted());
+    }
+
+    private boolean followsDivergence() {
+        return log.health
+                .rebuild()
+                .filter(progress -> progress.nextOffset() < progress.unfitEndOffset())
+                .filter(progress -> hasDivergedAt(progress.unfitEndOffset()))
+                .isPresent();
+    }
+
+    private boolean hasDivergedAt(long offset) {
+        return log.cutFiles().stream()
+                .anyMatch(file -> file.reason() == CutFile.Reason.DIVERGED && file.firstOffset() == offset);
     }
 
     private List<OffsetRange> damageIn(OffsetRange segment) {

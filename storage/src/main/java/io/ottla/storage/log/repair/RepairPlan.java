@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param lastingDamage the log's damage without its read errors
  * @param hasAllAborts false if the segment stands for a lost or shortened one, whose aborts its transaction index may lack
  * @param rebuild empty if only this segment is repaired
+ * @param followsDivergence true if a truncation has begun the rebuild, and its saved records are still kept
  * @param rewrites how often the log's files had been compacted or truncated
  */
 record RepairPlan(
@@ -32,6 +33,7 @@ record RepairPlan(
         List<OffsetRange> lastingDamage,
         boolean hasAllAborts,
         Optional<Rebuild> rebuild,
+        boolean followsDivergence,
         List<EpochEntry> epochs,
         SegmentConfig config,
         long rewrites) {

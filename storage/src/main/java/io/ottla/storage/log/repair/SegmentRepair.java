@@ -225,14 +225,23 @@ public final class SegmentRepair {
         nextOffset = hole.toOffset();
     }
 
-    /** A gap in a source that is not compacted has given-up records. This replica may have other bytes of them. */
-    private void noteGapUpTo(long toOffset) {
-        if (!isCompacted && nextOffset < toOffset) {
-            dropped.add(new OffsetRange(nextOffset, toOffset));
+    /**
+     * A gap in a source that is not compacted has given-up records. This replica may have other bytes of them. After a
+     * divergence, so may a gap in a compacted source, since that source could not take this log's records.
+     */
+    private void noteGapUpTo(long toOffset) throws IOException {
+        if (nextOffset >= toOffset) {
+            return;
+        }
+        OffsetRange gap = new OffsetRange(nextOffset, toOffset);
+        if (!isCompacted) {
+            dropped.add(gap);
+        } else if (plan.followsDivergence() && takesAll() && old.mayHaveBatchIn(gap)) {
+            dropped.addSurplus(gap);
         }
     }
 
-    private Optional<Next> passGap(SourceTerms terms) {
+    private Optional<Next> passGap(SourceTerms terms) throws IOException {
         boolean isConfirmed = old.confirmsGapUpTo(damagedToOffset);
         if (!isConfirmed && !terms.mayLack()) {
             return Optional.of(Next.MISFIT);

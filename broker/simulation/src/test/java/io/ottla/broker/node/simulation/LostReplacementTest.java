@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.wire.batch.RecordBatch;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -94,6 +95,32 @@ class LostReplacementTest {
         partition.awaitSound();
 
         assertThat(partition.offsets(3)).containsExactly(0L, 1L);
+    }
+
+    @Test
+    void theFollowerSavesTheRecordsOfAHoleThatItCannotRepair() {
+        KeyedWriter.COMPACTED.forEach(partition::configure);
+        partition.configure("min.insync.replicas", "1");
+        partition.configure("delete.retention.ms", "86400000");
+        partition.fill(4);
+        partition.append(partition.batch(KEY));
+        partition.fill(5);
+        leave(2);
+        replaceValueAt(4);
+        partition.lose(2, 1);
+        electSecond();
+        partition.configure("unclean.leader.election.enable", "true");
+
+        partition.start(3);
+        partition.await(
+                "the rebuild has passed the hole", () -> !partition.offsets(3).contains(5L));
+
+        Path folder = partition.log(3).folder();
+        assertThat(partition.log(3).cuts().files())
+                .filteredOn(file -> file.firstOffset() < NEW_VALUE_OFFSET)
+                .flatMap(file -> partition.files(3).batches(folder.resolve(file.name())))
+                .extracting(RecordBatch::baseOffset)
+                .containsExactly(3L, 5L);
     }
 
     @Test
