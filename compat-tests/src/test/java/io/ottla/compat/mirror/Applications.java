@@ -31,6 +31,8 @@ final class Applications {
     static final String GROUP = "billing";
     static final int PARTITIONS = 3;
 
+    private static final String FAULT_OF_CLUSTER_CHECK = "There are no in-flight requests for node";
+
     /** For each value that a broker has acknowledged, its partition and offset. */
     final Map<String, String> acknowledged = new ConcurrentHashMap<>();
 
@@ -45,6 +47,12 @@ final class Applications {
     private final AtomicInteger numbers = new AtomicInteger();
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean isRunning;
+    private volatile boolean checksCluster = true;
+
+    /** Makes later consumers accept a broker of another cluster. */
+    void turnOffClusterCheck() {
+        checksCluster = false;
+    }
 
     void start(String address) {
         isRunning = true;
@@ -154,8 +162,21 @@ final class Applications {
         }
     }
 
-    /** Begins at the end where it has no offset, so that a lost offset shows as skipped records. */
+    /** Replaces a consumer that fails in its check of the cluster id, as the manual advises. */
     private void consume(String address) {
+        while (isRunning) {
+            try {
+                runConsumer(address);
+            } catch (IllegalStateException failure) {
+                if (!checksCluster || !String.valueOf(failure.getMessage()).startsWith(FAULT_OF_CLUSTER_CHECK)) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    /** Begins at the end where it has no offset, so that a lost offset shows as skipped records. */
+    private void runConsumer(String address) {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers",
                 address,
@@ -167,6 +188,8 @@ final class Applications {
                 "latest",
                 "auto.commit.interval.ms",
                 200,
+                "metadata.cluster.check.enable",
+                checksCluster,
                 "heartbeat.interval.ms",
                 500);
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -84,8 +85,11 @@ class SwitchOverTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void behindOneAddress(Source kind) throws Exception {
+    @CsvSource({"KAFKA, true", "KAFKA_WITH_ZOOKEEPER, true", "OTTLA, true", "KAFKA, false"})
+    void behindOneAddress(Source kind, boolean checksCluster) throws Exception {
+        if (!checksCluster) {
+            applications.turnOffClusterCheck();
+        }
         begin(kind, true);
 
         MirrorCommand.succeed(mirror, "promote", "old", "--prepare");
