@@ -29,6 +29,9 @@ final class TlsContext {
     /** Java's name for the key exchange of TLS 1.3, which works with any kind of key. */
     private static final String ANY_KEY = "UNKNOWN";
 
+    /** Enough to resume a session with each node. Java would keep one for each of the last 20,480 connections to them. */
+    private static final int SESSIONS_WITH_NODES_MAX = 500;
+
     private final TlsSettings settings;
     private final SSLContext context;
     private final Optional<KeyStore> keys;
@@ -77,14 +80,12 @@ final class TlsContext {
         KeyStore trusted = settings.trusted().isSet() ? KeyStores.ofTrusted(settings.trusted(), files.trusted()) : null;
         TlsSettings.Algorithms algorithms = settings.algorithms();
         try {
-            SSLContext context = create(algorithms);
             TrustManagerFactory trust = TrustManagerFactory.getInstance(algorithms.trustManager());
             trust.init(trusted);
             KeyManager[] own = keys.isPresent() ? keyManagers(settings, keys.get()) : null;
-            context.init(
-                    own,
-                    trust.getTrustManagers(),
-                    algorithms.secureRandom().isEmpty() ? null : SecureRandom.getInstance(algorithms.secureRandom()));
+            SecureRandom random =
+                    algorithms.secureRandom().isEmpty() ? null : SecureRandom.getInstance(algorithms.secureRandom());
+            SSLContext context = create(algorithms, own, random, trust.getTrustManagers());
             TlsContext opened = new TlsContext(
                     settings, context, keys, Optional.ofNullable(trusted), own, trust.getTrustManagers());
             opened.checkAlgorithms();
@@ -94,10 +95,16 @@ final class TlsContext {
         }
     }
 
-    private static SSLContext create(TlsSettings.Algorithms algorithms) throws GeneralSecurityException {
-        return algorithms.provider().isEmpty()
+    private static SSLContext create(
+            TlsSettings.Algorithms algorithms, KeyManager[] own, SecureRandom random, TrustManager... trust)
+            throws GeneralSecurityException {
+        SSLContext context = algorithms.provider().isEmpty()
                 ? SSLContext.getInstance(algorithms.protocol())
                 : SSLContext.getInstance(algorithms.protocol(), algorithms.provider());
+        context.init(own, trust, random);
+        Optional.ofNullable(context.getClientSessionContext())
+                .ifPresent(sessions -> sessions.setSessionCacheSize(SESSIONS_WITH_NODES_MAX));
+        return context;
     }
 
     private static KeyManager[] keyManagers(TlsSettings settings, KeyStore keys) throws GeneralSecurityException {
@@ -171,16 +178,12 @@ final class TlsContext {
 
     /** Has the same protocols as this context, but no keys. {@code trust} decides which certificates are accepted. */
     SSLContext withoutKeys(TrustManager... trust) throws GeneralSecurityException {
-        SSLContext keyless = create(settings.algorithms());
-        keyless.init(null, trust, null);
-        return keyless;
+        return create(settings.algorithms(), null, null, trust);
     }
 
     /** Has the same protocols and keys as this context. {@code trust} decides which certificates are accepted. */
     SSLContext withKeys(TrustManager... trust) throws GeneralSecurityException {
-        SSLContext other = create(settings.algorithms());
-        other.init(keyManagers, trust, null);
-        return other;
+        return create(settings.algorithms(), keyManagers, null, trust);
     }
 
     private void restrict(SSLEngine engine) {
