@@ -1,5 +1,6 @@
 """The reader with librdkafka. ReaderProcess.java describes its input and output."""
 
+import ctypes
 import logging
 import re
 import sys
@@ -70,6 +71,9 @@ def describe(message: Message) -> str:
     try:
         for key, value in message.headers() or []:
             fields += [checksum(key.encode()), checksum(value)]
+            if value is None:
+                # The binding 1.7 hands out None without counting the reference. Python would crash after some thousands.
+                ctypes.pythonapi.Py_IncRef(ctypes.py_object(None))
     except (UnicodeError, SystemError):
         fields.append("a header's key is not UTF-8")
     return " ".join(fields) + "\n"
