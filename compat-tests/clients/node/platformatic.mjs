@@ -2,7 +2,7 @@
 
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
-import { bootstrap, expect, name, run, secure, Skipped, soon, values } from './cases.mjs'
+import { bootstrap, expect, name, run, secure, soon, values } from './cases.mjs'
 import { client, packageName } from './platformatic-version.mjs'
 
 const {
@@ -111,9 +111,6 @@ async function byDefaults () {
 }
 
 const compressed = kind => async () => {
-  if (kind === 'zstd' && Number(process.versions.node.split('.')[0]) < 22) {
-    throw new Skipped('the client needs the zstd of Node.js 22 or newer')
-  }
   const created = await topic(`compressed-${kind}`)
   const sent = values(300)
   await send(created, sent, { compression: kind })
