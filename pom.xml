@@ -71,7 +71,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed timestamp makes two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.proc>none</maven.compiler.proc>
     <java.program>${java.home}/bin/java</java.program>
     <distribution>${maven.multiModuleProjectDirectory}/broker/target/ottla</distribution>
@@ -84,7 +84,7 @@
 
     <!-- Run-time dependencies; docs/dependencies.md gives the reason for each. -->
     <avro.version>1.12.2</avro.version>
-    <aws-sdk.version>2.61.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <google-common-protos.version>2.85.0</google-common-protos.version>
     <jctools.version>4.0.7</jctools.version>
     <jose4j.version>0.9.7</jose4j.version>
@@ -92,11 +92,11 @@
     <logback.version>1.6.10</logback.version>
     <lz4.version>1.17.1</lz4.version>
     <netty.version>4.2.22.Final</netty.version>
-    <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
+    <oauth2-oidc-sdk.version>11.39.1</oauth2-oidc-sdk.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <!-- As in Kafka, whose tools and plug-ins use this jar too. -->
     <re2j.version>1.8</re2j.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -106,14 +106,14 @@
 
     <!-- Build-time and test-time dependencies. -->
     <ap-loader.version>4.5-13</ap-loader.version>
-    <archunit.version>1.5.0</archunit.version>
-    <asm.version>9.10.1</asm.version>
+    <archunit.version>1.5.1</archunit.version>
+    <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
-    <!-- The newest version that is complete on Maven Central: the parent POM of newer ones is missing. -->
-    <camel.version>4.14.9</camel.version>
-    <checkstyle.version>12.3.1</checkstyle.version>
-    <errorprone.version>2.52.0</errorprone.version>
-    <flink.version>2.2.0</flink.version>
+    <!-- The newest version that is complete on Maven Central. -->
+    <camel.version>4.22.3</camel.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <flink.version>2.2.1</flink.version>
     <flink-connector-kafka.version>5.0.0-2.2</flink-connector-kafka.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.23.1</jackson.version>
@@ -125,12 +125,12 @@
     <log4j.version>2.25.5</log4j.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <reactor-kafka.version>1.3.25</reactor-kafka.version>
-    <spring-boot.version>4.1.2</spring-boot.version>
-    <spring-kafka.version>4.1.2</spring-kafka.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring-kafka.version>4.2.1</spring-kafka.version>
     <strimzi-api.version>1.2.0</strimzi-api.version>
-    <strimzi-oauth.version>0.17.1</strimzi-oauth.version>
+    <strimzi-oauth.version>0.18.1</strimzi-oauth.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <vertx.version>5.1.1</vertx.version>
+    <vertx.version>5.2.5</vertx.version>
 
     <!--
       Error Prone's checks, without these:
@@ -385,38 +385,6 @@
 
   <profiles>
     <profile>
-      <!-- Maven's own JDK is too old for the code. The newest installed one compiles it, in a process for each module. -->
-      <id>other-jdk</id>
-      <activation>
-        <jdk>(,21)</jdk>
-      </activation>
-      <properties>
-        <!-- The toolchain finds a program by its bare name. -->
-        <java.program>java</java.program>
-      </properties>
-      <build>
-        <plugins>
-          <!-- Modules are built in parallel (.mvn/maven.config). This plugin is not marked as thread-safe, but it finds the
-               JDKs for this module, which is built alone. So .mvn/jvm.config turns off Maven's warning about it. -->
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>newest-jdk</id>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-                <configuration>
-                  <version>[21,)</version>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- The modules that are slow or download much. compat-tests/run builds them. -->
       <id>matrix</id>
       <modules>
@@ -571,7 +539,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>sources</id>
@@ -675,12 +643,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -701,7 +669,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <forkCount>${tier.forks}</forkCount>
             <groups>${tier.tags}</groups>
@@ -722,14 +690,9 @@
           </configuration>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-toolchains-plugin</artifactId>
-          <version>3.3.0</version>
-        </plugin>
-        <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -747,6 +710,32 @@
     </pluginManagement>
 
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>require-java-and-maven</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[${maven.compiler.release},)</version>
+                  <message>Ottla needs a JDK ${maven.compiler.release} or newer, and Maven runs on ${java.version}. Set JAVA_HOME to a newer one.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Ottla needs Maven 3.10 or newer, and this is Maven ${maven.version}.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
@@ -768,8 +757,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <!-- The last version that runs on Maven 3.8. -->
-        <version>1.8.0</version>
+        <version>1.10.2</version>
         <executions>
           <execution>
             <id>write-version</id>

@@ -42,13 +42,9 @@ updates:
       - dependency-name: org.apache.kafka:*
       - dependency-name: com.google.re2j:*
       - dependency-name: org.apache.logging.log4j:*
-      # The parent POM of newer versions is missing.
-      - dependency-name: org.apache.camel*
       # Version 3 uses Jackson 3, while Avro needs Jackson 2.
       - dependency-name: com.networknt:json-schema-validator
         update-types: [version-update:semver-major]
-      # Newer versions need a newer Maven than 3.8.
-      - dependency-name: org.codehaus.mojo:flatten-maven-plugin
       # An update of these changes the format or finds new warnings, so it comes together with changes of the code.
       - dependency-name: com.palantir.javaformat:*
       - dependency-name: com.puppycrawl.tools:checkstyle
@@ -65,10 +61,6 @@ updates:
     groups:
       tests:
         patterns: ["*"]
-    ignore:
-      # The tests run on Node.js 20 too, which a new major version may leave behind.
-      - dependency-name: "*"
-        update-types: [version-update:semver-major]
 
   - package-ecosystem: github-actions
     directory: /

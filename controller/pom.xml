@@ -76,8 +76,7 @@
       </resource>
     </resources>
     <plugins>
-      <!-- Generates the definitions of configuration keys. The separate process has the toolchain's JDK. Maven itself
-           may run on an older JDK. -->
+      <!-- Generates the definitions of configuration keys. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>

@@ -193,7 +193,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- exec:exec starts the toolchain's java; exec:java would run in Maven's own, which may be older. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>

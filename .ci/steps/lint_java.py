@@ -24,7 +24,7 @@ NAMED_FILES_MAX = 1000
 WITHOUT_ERROR_PRONE = (*MATRIX_MODULES, "junit/projects")
 
 JAVAC_OPTIONS = [
-    "--release", "21", "-encoding", "UTF-8", "-parameters", "-proc:none", "-implicit:none", "-Werror",
+    "--release", "25", "-encoding", "UTF-8", "-parameters", "-proc:none", "-implicit:none", "-Werror",
     "-XDcompilePolicy=simple", "--should-stop=ifError=FLOW", "-XDaddTypeAnnotationsToSymbol=true",
 ]
 

@@ -21,7 +21,7 @@ jobs:
       LANG: C.UTF-8
     container:
       # .ci/run installs packages of Debian 12, as root. This image is that system with Git and Node.js.
-      image: node:22-bookworm
+      image: node:26-bookworm
       # The tests mount disks, make network namespaces and run Podman. So use only runners that are discarded after a job.
       options: --privileged --init
       # Podman cannot keep its layers on the container's own overlay.
@@ -42,7 +42,14 @@ jobs:
           init-shell: none
       - name: Give the checkout to root, for Git and for tests in user namespaces
         run: chown -R root:root .
-      - run: .ci/install maven
+      - name: Let Debian's older Maven fetch Maven 3.10
+        run: |
+          .ci/install maven
+          cd /opt
+          mvn --batch-mode --quiet org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy \
+            -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory=.
+          tar -xf apache-maven-3.10.3-bin.tar.gz
+          echo /opt/apache-maven-3.10.3/bin >> "$GITHUB_PATH"
       - run: .ci/run --since "$BASE"
         env:
           BASE: ${{ github.event.pull_request.base.sha || github.event.before }}

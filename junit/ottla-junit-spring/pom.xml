@@ -16,7 +16,7 @@
     <tier.forks>1</tier.forks>
     <!-- Lets JDK 17 compile a project's tests. Only their JVM has to be newer. -->
     <maven.compiler.release>17</maven.compiler.release>
-    <maven.compiler.testRelease>21</maven.compiler.testRelease>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
   </properties>
 
   <dependencies>

@@ -12,7 +12,7 @@
   <properties>
     <application.version>${camel.version}</application.version>
     <!-- The version that this release of the framework requires. -->
-    <kafka.version>3.9.2</kafka.version>
+    <kafka.version>4.3.2</kafka.version>
   </properties>
 
   <dependencies>

@@ -12,7 +12,7 @@
   <properties>
     <application.version>${spring-kafka.version}</application.version>
     <!-- The version that this release of the framework requires. -->
-    <kafka.version>4.2.2</kafka.version>
+    <kafka.version>4.4.0</kafka.version>
   </properties>
 
   <dependencies>

@@ -13,7 +13,6 @@
     <application.version>${vertx.version}</application.version>
     <!-- The version that this release of the framework requires. -->
     <kafka.version>4.2.0</kafka.version>
-    <netty.version>4.2.15.Final</netty.version>
   </properties>
 
   <dependencies>

@@ -70,7 +70,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
       </plugin>
       <!-- This project has only tests. -->
       <plugin>
@@ -85,24 +85,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
-      </plugin>
-      <!-- Selects JDK 21 or later for the compiler and tests. Maven itself may run on an older JDK. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[21,)</version>
-              <useJdk>Never</useJdk>
-            </configuration>
-          </execution>
-        </executions>
+        <version>3.12.0</version>
       </plugin>
     </plugins>
   </build>

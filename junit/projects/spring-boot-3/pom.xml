@@ -14,7 +14,7 @@
   <name>Ottla :: junit in a project with Spring Boot 3</name>
 
   <properties>
-    <java.version>21</java.version>
+    <java.version>25</java.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- These tests belong to the full and the long tier. -->
@@ -91,24 +91,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
-      </plugin>
-      <!-- Maven itself may run on an older JDK, as in the build of Ottla. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[21,)</version>
-              <useJdk>Never</useJdk>
-            </configuration>
-          </execution>
-        </executions>
+        <version>3.12.0</version>
       </plugin>
     </plugins>
   </build>

@@ -59,7 +59,7 @@
           <execution>
             <phase>process-test-classes</phase>
             <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[21,)</version></configuration>
+            <configuration><version>[25,)</version></configuration>
           </execution>
         </executions>
       </plugin>

@@ -16,13 +16,13 @@ import java.util.zip.ZipOutputStream;
  * A step of the build, and no part of the jar. It marks the jar's classes as those of Java 17, because JDK 17 refuses to
  * compile a test against a class with a higher version.
  *
- * <p>Java 21 added nothing to the format of class files, so only the number in their header changes. The code still
- * needs the library of Java 21, which {@link io.ottla.broker.config.RequiredJava} checks.
+ * <p>The format of class files is the same in Java 25, so only the number in their header changes. The code still
+ * needs the library of Java 25, which {@link io.ottla.broker.config.RequiredJava} checks.
  */
 public final class MarkForJava17 {
     private static final int MAJOR_VERSION_POSITION = 6;
     private static final short JAVA_17 = 61;
-    private static final short JAVA_21 = 65;
+    private static final short JAVA_25 = 69;
 
     private MarkForJava17() {}
 
@@ -47,7 +47,7 @@ public final class MarkForJava17 {
     private static byte[] marked(String name, byte[] content) {
         if (name.endsWith(".class")) {
             ByteBuffer header = ByteBuffer.wrap(content);
-            if (header.getShort(MAJOR_VERSION_POSITION) == JAVA_21) {
+            if (header.getShort(MAJOR_VERSION_POSITION) == JAVA_25) {
                 header.putShort(MAJOR_VERSION_POSITION, JAVA_17);
             }
         }

@@ -56,7 +56,7 @@ record Checkout(Path root) {
         #!/bin/sh
         case $3 in */Build.java) shift 3; exec "$REAL_JAVA" -cp "${0%/*}/../classes" Build "$@" ;; esac
         for option; do
-          case $option in -XX:ArchiveClassesAtExit=*) echo archive > "${option#*=}"; exit ;; esac
+          case $option in -XX:AOTCacheOutput=*) echo archive > "${option#*=}"; exit ;; esac
         done
         [ ! -e "${0%/*}/../../real" ] || exec "$REAL_JAVA" -XX:TieredStopAtLevel=1 "$@"
         echo "$@"
@@ -68,7 +68,7 @@ record Checkout(Path root) {
         }
         Files.createFile(root.resolve("pom.xml"));
         Files.createFile(root.resolve("builds"));
-        Files.writeString(root.resolve("jdk/release"), "JAVA_VERSION=\"21\"\n");
+        Files.writeString(root.resolve("jdk/release"), "JAVA_VERSION=\"25\"\n");
         Files.writeString(root.resolve("jdk/bin/java"), JAVA).toFile().setExecutable(true);
         Files.writeString(root.resolve("jdk/bin/mvn"), MAVEN).toFile().setExecutable(true);
         String scripts = Installation.root().resolve("bin").toString();

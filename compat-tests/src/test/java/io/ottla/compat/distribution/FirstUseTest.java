@@ -88,7 +88,7 @@ class FirstUseTest {
         assertThat(checkout.run("start").errors())
                 .contains("building the broker", "first use")
                 .hasLineCount(1);
-        assertThat(checkout.run("start").text()).contains("lib/start-java-21");
+        assertThat(checkout.run("start").text()).contains("lib/start-java-25");
     }
 
     @Test
@@ -100,7 +100,7 @@ class FirstUseTest {
                 .hasLineCount(1);
         ToolResult read = checkout.run("read greetings");
         assertThat(read.errors()).isEmpty();
-        assertThat(read.text()).contains("tools/start-java-21");
+        assertThat(read.text()).contains("tools/start-java-25");
     }
 
     @Test

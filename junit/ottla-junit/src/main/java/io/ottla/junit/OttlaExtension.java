@@ -45,7 +45,7 @@ public final class OttlaExtension
                 TestInstancePostProcessor,
                 ParameterResolver {
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(OttlaExtension.class);
-    private static final int JAVA_MIN = 21;
+    private static final int JAVA_MIN = 25;
     private static final String BROKER = "broker";
     private static final String CLIENTS = "clients of ";
 
@@ -133,7 +133,7 @@ public final class OttlaExtension
     @Override
     public void beforeAll(ExtensionContext context) {
         if (Runtime.version().feature() < JAVA_MIN) {
-            throw new ExtensionConfigurationException("Ottla needs Java 21 or newer, so run the tests on such a JDK,"
+            throw new ExtensionConfigurationException("Ottla needs Java 25 or newer, so run the tests on such a JDK,"
                     + " for example with mvn test -Djvm=JDK/bin/java; your own code can stay on Java 17");
         }
         Owned there = context.getStore(NAMESPACE).get(BROKER, Owned.class);

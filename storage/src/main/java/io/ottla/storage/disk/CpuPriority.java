@@ -1,5 +1,7 @@
 package io.ottla.storage.disk;
 
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
 import java.lang.invoke.MethodHandle;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -25,10 +27,10 @@ public final class CpuPriority {
 
     private static Optional<MethodHandle> link() {
         try {
-            return Foreign.isAllowed() && System.getProperty("os.name").equals("Linux")
-                    ? Optional.of(Foreign.function("setpriority", "JAVA_INT", "JAVA_INT", "JAVA_INT"))
+            return CLibrary.isAllowed() && System.getProperty("os.name").equals("Linux")
+                    ? Optional.of(CLibrary.function("setpriority", JAVA_INT, JAVA_INT, JAVA_INT))
                     : Optional.empty();
-        } catch (ReflectiveOperationException | LinkageError missing) {
+        } catch (NoSuchMethodException | UnsupportedOperationException | LinkageError missing) {
             LOG.debug("This Java cannot lower the priority of a thread", missing);
             return Optional.empty();
         }

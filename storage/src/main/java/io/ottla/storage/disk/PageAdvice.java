@@ -1,7 +1,11 @@
 package io.ottla.storage.disk;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.lang.foreign.Arena;
 import java.lang.invoke.MethodHandle;
-import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -22,31 +26,26 @@ final class PageAdvice {
     private static final Logger LOG = LoggerFactory.getLogger(PageAdvice.class);
     private static final Optional<PageAdvice> LINKED = link();
 
-    private final Method newArena;
-    private final Method newString;
     private final MethodHandle open;
     private final MethodHandle close;
     private final MethodHandle fadvise;
     private final MethodHandle syncRange;
     private final MethodHandle madvise;
 
-    private PageAdvice() throws ReflectiveOperationException {
-        newArena = Foreign.method("Arena", "ofConfined");
-        newString = Foreign.method(
-                "Arena", Runtime.version().feature() == 21 ? "allocateUtf8String" : "allocateFrom", String.class);
-        open = Foreign.function("open", "ADDRESS", "JAVA_INT");
-        close = Foreign.function("close", "JAVA_INT");
-        fadvise = Foreign.function("posix_fadvise", "JAVA_INT", "JAVA_LONG", "JAVA_LONG", "JAVA_INT");
-        syncRange = Foreign.function("sync_file_range", "JAVA_INT", "JAVA_LONG", "JAVA_LONG", "JAVA_INT");
-        madvise = Foreign.function("madvise", "ADDRESS", "JAVA_LONG", "JAVA_INT");
+    private PageAdvice() throws NoSuchMethodException {
+        open = CLibrary.function("open", ADDRESS, JAVA_INT);
+        close = CLibrary.function("close", JAVA_INT);
+        fadvise = CLibrary.function("posix_fadvise", JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT);
+        syncRange = CLibrary.function("sync_file_range", JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT);
+        madvise = CLibrary.function("madvise", ADDRESS, JAVA_LONG, JAVA_INT);
     }
 
     private static Optional<PageAdvice> link() {
         try {
-            return Foreign.isAllowed() && List.of("amd64", "aarch64").contains(System.getProperty("os.arch"))
+            return CLibrary.isAllowed() && List.of("amd64", "aarch64").contains(System.getProperty("os.arch"))
                     ? Optional.of(new PageAdvice())
                     : Optional.empty();
-        } catch (ReflectiveOperationException | LinkageError missing) {
+        } catch (NoSuchMethodException | UnsupportedOperationException | LinkageError missing) {
             LOG.debug("This Java cannot advise the page cache", missing);
             return Optional.empty();
         }
@@ -58,8 +57,8 @@ final class PageAdvice {
             return -1;
         }
         PageAdvice linux = LINKED.get();
-        try (AutoCloseable arena = (AutoCloseable) linux.newArena.invoke(null)) {
-            return (int) linux.open.invoke(linux.newString.invoke(arena, file.toString()), O_RDONLY_CLOEXEC);
+        try (Arena arena = Arena.ofConfined()) {
+            return (int) linux.open.invoke(arena.allocateFrom(file.toString()), O_RDONLY_CLOEXEC);
         } catch (Throwable refused) {
             LOG.debug("Could not open {} to advise the page cache", file, refused);
             return -1;

@@ -1,13 +1,13 @@
 package io.ottla.broker.config;
 
 /**
- * Tells a program on Java 17 which Java the broker needs. Internal: it is public only for the package of clusters.
+ * Tells a program on an older Java which Java the broker needs. Internal: it is public only for the package of clusters.
  *
  * <p>Java 17 loads the classes of the jar for embedding, so that projects can compile against them. Each way to a broker
- * therefore calls {@link #check} before it uses anything of Java 21.
+ * therefore calls {@link #check} before it uses anything of Java 25.
  */
 public final class RequiredJava {
-    private static final int VERSION_MIN = 21;
+    private static final int VERSION_MIN = 25;
 
     private RequiredJava() {}
 

@@ -127,7 +127,7 @@ final class UsersProgram extends ShortForm {
     }
 
     private static String typedPassword(String user) {
-        // Java 22 to 24 have a console also without a terminal.
+        // With the property jdk.console, Java may have a console also without a terminal.
         Console console = Optional.ofNullable(System.console())
                 .filter(any -> Terminal.ofStandardOutput().isPresent())
                 .orElseThrow(() -> new SettingsException("there is no terminal to ask for the password; give "

@@ -1,11 +1,16 @@
 package io.ottla.tools.read;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
 import java.io.IOException;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
-import java.lang.reflect.Array;
-import java.nio.Buffer;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +18,7 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.NoSuchElementException;
 import java.util.function.IntSupplier;
 
 /**
@@ -73,44 +78,23 @@ final class PipeReader {
     }
 
     private static IntSupplier pollOf(ByteBuffer request) {
+        if (!System.getProperty("os.name").equals("Linux")) {
+            return () -> 0;
+        }
         try {
-            if (!System.getProperty("os.name").equals("Linux")) {
-                return () -> 0;
-            }
-            Object address =
-                    type("MemorySegment").getMethod("ofBuffer", Buffer.class).invoke(null, request);
             return MethodHandleProxies.asInterfaceInstance(
-                    IntSupplier.class, MethodHandles.insertArguments(linkPoll(), 0, address, 1L, 0));
-        } catch (ReflectiveOperationException unavailable) {
+                    IntSupplier.class,
+                    MethodHandles.insertArguments(linkPoll(), 0, MemorySegment.ofBuffer(request), 1L, 0));
+        } catch (UnsupportedOperationException | NoSuchElementException | IllegalCallerException unavailable) {
             return () -> 0;
         }
     }
 
-    /** Code for Java 21 can reach {@code java.lang.foreign} only by reflection. */
-    private static MethodHandle linkPoll() throws ReflectiveOperationException {
-        Object linker = type("Linker").getMethod("nativeLinker").invoke(null);
-        Object library = type("Linker").getMethod("defaultLookup").invoke(linker);
-        Object function = ((Optional<?>)
-                        type("SymbolLookup").getMethod("find", String.class).invoke(library, "poll"))
-                .orElseThrow(NoSuchMethodException::new);
-        Object parameters = Array.newInstance(type("MemoryLayout"), 3);
-        Array.set(parameters, 0, layout("ADDRESS"));
-        Array.set(parameters, 1, layout("JAVA_LONG"));
-        Array.set(parameters, 2, layout("JAVA_INT"));
-        Object signature = type("FunctionDescriptor")
-                .getMethod("of", type("MemoryLayout"), parameters.getClass())
-                .invoke(null, layout("JAVA_INT"), parameters);
-        Object options = Array.newInstance(type("Linker$Option"), 0);
-        return (MethodHandle) type("Linker")
-                .getMethod("downcallHandle", type("MemorySegment"), type("FunctionDescriptor"), options.getClass())
-                .invoke(linker, function, signature, options);
-    }
-
-    private static Object layout(String name) throws ReflectiveOperationException {
-        return type("ValueLayout").getField(name).get(null);
-    }
-
-    private static Class<?> type(String name) throws ClassNotFoundException {
-        return Class.forName("java.lang.foreign." + name);
+    @SuppressWarnings("restricted")
+    private static MethodHandle linkPoll() {
+        Linker linker = Linker.nativeLinker();
+        return linker.downcallHandle(
+                linker.defaultLookup().findOrThrow("poll"),
+                FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT));
     }
 }

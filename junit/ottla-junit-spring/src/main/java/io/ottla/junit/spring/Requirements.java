@@ -4,7 +4,7 @@ import org.springframework.util.ClassUtils;
 
 /** Tells a project whose Java or Spring is too old what to do. This module is compiled for Java 17, so it loads there. */
 final class Requirements {
-    private static final int JAVA_MIN = 21;
+    private static final int JAVA_MIN = 25;
 
     private Requirements() {}
 
@@ -19,7 +19,7 @@ final class Requirements {
                     + " OttlaExtension instead, and pass its bootstrapServers() to Spring with @DynamicPropertySource");
         }
         if (Runtime.version().feature() < JAVA_MIN) {
-            throw new IllegalStateException("Ottla needs Java 21 or newer, so run the tests on such a JDK, for example"
+            throw new IllegalStateException("Ottla needs Java 25 or newer, so run the tests on such a JDK, for example"
                     + " with mvn test -Djvm=JDK/bin/java; your own code can stay on Java 17");
         }
     }

@@ -71,6 +71,7 @@ final class BoringSsl {
     }
 
     /** @throws TlsException with the reason, when the listener has to use Java */
+    @SuppressWarnings("restricted")
     static BoringSsl of(TlsContext context) throws TlsException {
         String code = System.getProperty(CODE_PROPERTY);
         if (code == null) {
