@@ -8,6 +8,8 @@ from exchange import Record, main
 
 def write_batch(bootstrap: str, topic: str, codec: str, records: list[Record]) -> None:
     producer = Producer({"bootstrap.servers": bootstrap, "compression.type": codec, "linger.ms": 60_000})
+    # Records that wait for metadata reach their partition one by one, and the flush may send the first ones alone.
+    producer.list_topics(topic)
     errors = []
     for key, value in records:
         producer.produce(topic, value, key, on_delivery=lambda error, _: errors.append(error))
