@@ -216,6 +216,11 @@ final class LogFile {
         return new CorruptLogException(Damage.at(baseOffset, description));
     }
 
+    /** Like {@link #damagedIndex}, for a read error. */
+    CorruptLogException unreadableIndex(String description) {
+        return new CorruptLogException(Damage.readErrorAt(baseOffset, description));
+    }
+
     /** Cuts the file to {@code sizeBytes}, if it is longer. */
     void truncate(long sizeBytes) throws IOException {
         opened().file().truncate(sizeBytes);

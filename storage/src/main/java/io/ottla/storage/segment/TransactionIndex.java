@@ -166,13 +166,17 @@ final class TransactionIndex {
         for (int first = start; first < entries; first += blockEntries) {
             int count = Math.min(blockEntries, entries - first);
             ByteBuffer block = file.pool().block().limit(count * AbortedTransaction.SIZE);
-            file.read((long) first * AbortedTransaction.SIZE, block);
+            long position = (long) first * AbortedTransaction.SIZE;
+            file.read(position, block);
             block.flip();
             for (int i = 0; i < count; i++) {
                 int at = i * AbortedTransaction.SIZE;
-                if (at + AbortedTransaction.SIZE > block.limit() || !AbortedTransaction.isKnownVersion(block, at)) {
-                    throw file.damagedIndex(
-                            "Entry " + (first + i) + " of the transaction index " + file.path() + " is damaged");
+                boolean isRead = at + AbortedTransaction.SIZE <= block.limit();
+                if (!isRead && file.hasBadSectorAt(position + block.limit())) {
+                    throw file.unreadableIndex(describe(first + i) + ": " + Damage.BAD_SECTOR);
+                }
+                if (!isRead || !AbortedTransaction.isKnownVersion(block, at)) {
+                    throw file.damagedIndex(describe(first + i));
                 }
                 if (!more.test(AbortedTransaction.read(block, at))) {
                     return true;
@@ -180,5 +184,9 @@ final class TransactionIndex {
             }
         }
         return false;
+    }
+
+    private String describe(int damagedEntry) {
+        return "Entry " + damagedEntry + " of the transaction index " + file.path() + " is damaged";
     }
 }

@@ -16,6 +16,7 @@ import io.ottla.storage.segment.SegmentPages;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Optional;
 import org.slf4j.Logger;
 
@@ -75,10 +76,17 @@ public final class ColdRead {
     /**
      * The segment to read.
      *
+     * @param readsTransactionIndex true if a known read error may be one of that index
      * @param rewrites how often the log's files had been compacted or truncated when the read was created
      */
     record Source(
-            Disk disk, Path folder, SegmentFacts segment, SegmentCheck.Expected expected, Check check, long rewrites) {}
+            Disk disk,
+            Path folder,
+            SegmentFacts segment,
+            SegmentCheck.Expected expected,
+            Check check,
+            boolean readsTransactionIndex,
+            long rewrites) {}
 
     ColdRead(Source source, long fromOffset, int maxBytes, int aheadBytes, Age age) {
         this.age = age;
@@ -144,6 +152,9 @@ public final class ColdRead {
         SegmentPages pages = new SegmentPages(view);
         if (source.check() != Check.SCRUB) {
             pages.loadIndex();
+        }
+        if (source.readsTransactionIndex()) {
+            view.collectAborted(Long.MIN_VALUE, Long.MAX_VALUE, new ArrayList<>());
         }
         Optional<BatchPlace> first = view.find(fromOffset);
         if (first.isEmpty()) {

@@ -97,8 +97,18 @@ public final class ColdReads {
                         Math.min(endOffset, nextDamage(known, startOffset)),
                         log.epochs.cache().copyFor(log.segments.get(index).baseOffset(), endOffset));
         };
+        // A read error of the transaction index is noted at the segment's first offset.
+        boolean retriesFirstOffset = check == ColdRead.Check.SCRUB
+                && startOffset == log.segments.get(index).baseOffset()
+                && log.health.readErrors().stream().anyMatch(error -> error.contains(startOffset));
         ColdRead.Source source = new ColdRead.Source(
-                log.environment.disk(), log.folder, log.segments.get(index).facts(), expected, check, rewrites());
+                log.environment.disk(),
+                log.folder,
+                log.segments.get(index).facts(),
+                expected,
+                check,
+                retriesFirstOffset,
+                rewrites());
         return new ColdRead(source, startOffset, maxBytes, aheadBytes, ageOf(startOffset, index));
     }
 

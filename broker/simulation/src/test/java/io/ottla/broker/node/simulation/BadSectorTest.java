@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.OffsetRange;
+import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BadSectorTest {
     private static final int BATCHES = 25;
     private static final int BATCHES_PER_SEGMENT = 10;
+    private static final long PRODUCER_ID = 1L << 40;
 
     private final ScriptedPartition partition = new ScriptedPartition(1, node -> "\nottla.scrub.interval.ms=604800000");
     private final SimulatedCluster cluster = partition.cluster;
@@ -219,6 +221,49 @@ class BadSectorTest {
         partition.await(
                 "the log is compacted",
                 () -> partition.log(1).compactor().cleanedOffset().orElse(0) == 2 * BATCHES_PER_SEGMENT);
+    }
+
+    @Test
+    void readersWaitAtASectorOfATransactionIndexUntilItIsReadableAgain() throws IOException {
+        Path index = breakTransactionIndexOn(List.of(1));
+
+        assertThat(partition.read(1, 0).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+        cluster.run(30_000);
+        assertThat(partition.log(1).health().readErrors()).isNotEmpty();
+        cluster.host(1).disk().healSectors(index);
+
+        awaitServed(0);
+        assertThat(partition.read(1, 0).abortedTransactions()).hasSize(1);
+        assertThat(partition.log(1).health().damage()).isEmpty();
+    }
+
+    @Test
+    void aReplicaRepairsASectorOfItsTransactionIndex() {
+        breakTransactionIndexOn(ALL);
+
+        awaitServed(0);
+        partition.await("node 1 is repaired", () -> !partition.log(1).health().isDamaged());
+        partition.awaitSound();
+        cluster.operator().prefer(partition.id(), 1);
+        partition.await("node 1 leads", () -> partition.state().leader() == 1);
+
+        awaitServed(0);
+        assertThat(partition.read(1, 0).abortedTransactions()).hasSize(1);
+    }
+
+    /** The log begins with an aborted transaction. Returns node 1's index of it. */
+    private Path breakTransactionIndexOn(List<Integer> replicas) {
+        cluster.log().expectFindings();
+        partition.create(replicas);
+        partition.configure("internal.segment.bytes", String.valueOf(BATCHES_PER_SEGMENT * batchBytes));
+        partition.append(
+                partition.batch("aborted").producer(PRODUCER_ID, (short) 0, 0).transactional());
+        partition.append(partition.abort(PRODUCER_ID));
+        partition.fill(BATCHES);
+        partition.await("all is committed", () -> partition.log(1).highWatermark() == BATCHES + 2);
+        Path index = filesOf(1, ".txnindex").getFirst();
+        partition.files(1).breakSector(index, 0);
+        return index;
     }
 
     private void fillOn(List<Integer> replicas) {
