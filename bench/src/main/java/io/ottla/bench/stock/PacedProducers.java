@@ -64,7 +64,7 @@ final class PacedProducers implements AutoCloseable {
         byte[] value = VALUES.get(Math.floorMod(sent, VALUES.size())).clone();
         ByteBuffer.wrap(value).putLong(dueNanos);
         var record = new ProducerRecord<>(Applications.TOPIC, "customer-" + sent % KEYS, value);
-        var unused = producers.get(Math.floorMod(sent++, producers.size())).send(record, this::answered);
+        var _ = producers.get(Math.floorMod(sent++, producers.size())).send(record, this::answered);
     }
 
     private void answered(RecordMetadata stored, Exception error) {

@@ -69,7 +69,7 @@ final class Bytecode {
         List<ClassNode> types = new ArrayList<>(List.of(type));
         types.addAll(withSupertypes(type.superName));
         type.interfaces.forEach(name -> types.addAll(withSupertypes(name)));
-        return types;
+        return Collections.unmodifiableList(types);
     }
 
     List<Instruction> instructions() {

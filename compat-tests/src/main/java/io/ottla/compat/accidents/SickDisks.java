@@ -46,7 +46,7 @@ final class SickDisks {
     static Optional<Duration> slowSyncs(ThreeNodes nodes) throws Exception {
         TargetSettings node = nodes.node(1).settings();
         nodes.letFirstLead(onSecondDisk(nodes));
-        try (SlowWrites unused = SlowWrites.beginForSyncs(node, Slowness.secondDisk(node), Duration.ofSeconds(2))) {
+        try (var _ = SlowWrites.beginForSyncs(node, Slowness.secondDisk(node), Duration.ofSeconds(2))) {
             Optional<Duration> pause = nodes.numbers().timeToWrite();
             nodes.operator().finds("disk-slow", 1);
             return pause;
@@ -63,7 +63,7 @@ final class SickDisks {
         nodes.awaitInSync();
         nodes.letFirstLead(partition);
         Path oldest = Slowness.secondDisk(node).resolve(partition.toString()).resolve("%020d.log".formatted(0));
-        try (SlowWrites unused = SlowWrites.beginForReads(node, oldest, FOR_GOOD)) {
+        try (var _ = SlowWrites.beginForReads(node, oldest, FOR_GOOD)) {
             Optional<Duration> pause = nodes.numbers().read().pause();
             nodes.operator().finds("disk-slow", 1);
             return pause;

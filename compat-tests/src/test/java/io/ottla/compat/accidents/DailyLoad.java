@@ -102,7 +102,7 @@ final class DailyLoad {
                 if (!records.isEmpty()) {
                     producer.beginTransaction();
                     for (ConsumerRecord<Long, byte[]> record : records) {
-                        var unused = producer.send(new ProducerRecord<>(COPIES, record.key(), record.value()));
+                        var _ = producer.send(new ProducerRecord<>(COPIES, record.key(), record.value()));
                     }
                     producer.sendOffsetsToTransaction(records.nextOffsets(), consumer.groupMetadata());
                     producer.commitTransaction();

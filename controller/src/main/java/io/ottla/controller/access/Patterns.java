@@ -48,7 +48,7 @@ record Patterns<V>(HashPMap<String, V> literal, TreePMap<String, V> prefixed) {
             found.accept(all);
         }
         if (!prefixed.isEmpty()) {
-            boolean unused = anyPrefixOf(name, value -> {
+            var _ = anyPrefixOf(name, value -> {
                 found.accept(value);
                 return false;
             });

@@ -79,7 +79,7 @@ final class HandOverTest {
 
         @Override
         public void send(Envelope message, List<Voter.Endpoint> endpoints) {
-            var unused = timer.schedule(() -> answer(message), CONNECT_MS, TimeUnit.MILLISECONDS);
+            var _ = timer.schedule(() -> answer(message), CONNECT_MS, TimeUnit.MILLISECONDS);
         }
 
         private void answer(Envelope request) {

@@ -1,5 +1,6 @@
 package io.ottla.plugin;
 
+import java.util.Collections;
 import java.io.File;
 import java.net.URL;
 import java.nio.file.Path;
@@ -52,6 +53,6 @@ final class PluginPath {
                 jars.add(file.toPath());
             }
         }
-        return jars;
+        return Collections.unmodifiableList(jars);
     }
 }

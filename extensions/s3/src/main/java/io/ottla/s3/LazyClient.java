@@ -88,6 +88,6 @@ final class LazyClient implements AutoCloseable {
     /** Does not wait for a client that is being built, but closes that one afterwards. */
     @Override
     public void close() {
-        CompletableFuture<Void> unused = built.thenAccept(S3Client::close);
+        var _ = built.thenAccept(S3Client::close);
     }
 }

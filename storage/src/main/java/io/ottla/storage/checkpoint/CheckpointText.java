@@ -1,5 +1,6 @@
 package io.ottla.storage.checkpoint;
 
+import java.util.Collections;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -114,7 +115,7 @@ public final class CheckpointText {
             checkSeal(lines.subList(2, lines.size() - 1), lines.getLast());
             entries.removeLast();
         }
-        return entries;
+        return Collections.unmodifiableList(entries);
     }
 
     private static void checkSeal(List<String> entries, String seal) throws IOException {

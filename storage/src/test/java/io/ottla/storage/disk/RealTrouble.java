@@ -78,12 +78,14 @@ final class RealTrouble implements Trouble {
 
     @Override
     public void takeAllFiles(boolean takes) throws IOException {
-        try {
-            while (takes) {
-                taken.add(FileChannel.open(Path.of("/dev/null"), StandardOpenOption.READ));
+        if (takes) {
+            try {
+                while (true) {
+                    taken.add(FileChannel.open(Path.of("/dev/null"), StandardOpenOption.READ));
+                }
+            } catch (IOException none) {
+                return;
             }
-        } catch (IOException none) {
-            return;
         }
         for (FileChannel channel : taken) {
             channel.close();

@@ -1,5 +1,6 @@
 package io.ottla.wire.io;
 
+import java.util.Collections;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +62,6 @@ public record EncodedMessage(ByteBuffer bytes, List<WireWriter.External> externa
         if (bytes.limit() > from) {
             parts.add(new BytesPart(bytes.slice(from, bytes.limit() - from)));
         }
-        return parts;
+        return Collections.unmodifiableList(parts);
     }
 }

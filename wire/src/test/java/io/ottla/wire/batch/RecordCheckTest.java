@@ -94,7 +94,7 @@ class RecordCheckTest {
 
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
-        Admission unused = BatchAdmission.decide(batch, 9, BatchRules.DEFAULTS, NOW, check);
+        var _ = BatchAdmission.decide(batch, 9, BatchRules.DEFAULTS, NOW, check);
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(count);
     }
 }

@@ -36,6 +36,7 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
 import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
+import java.util.Collections;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -270,7 +271,7 @@ public final class Survey {
                     new Found.Topic(
                             topic.partitions().size(), replicas(topic, moves), all.values(all::isOwn), inherited));
         }
-        return found;
+        return Collections.unmodifiableMap(found);
     }
 
     /** A partition that is being moved lists both its old and its new replicas. Only the new ones count. */
@@ -310,7 +311,7 @@ public final class Survey {
                                 BrokerConfigs.brokerKeysOfTopic(key).stream().anyMatch(told::containsKey))
                         .forEach(key -> defaults.put(key, ConfigType.format(values.get(key))));
             }
-            return defaults;
+            return Collections.unmodifiableMap(defaults);
         } catch (IOException | InvalidConfigException untold) {
             return Map.of();
         }

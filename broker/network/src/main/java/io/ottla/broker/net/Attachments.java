@@ -69,7 +69,7 @@ public final class Attachments {
 
     /** Runs {@code action} when the connection has ended, or at once if it has. For any thread. */
     public void whenClosed(Runnable action) {
-        CompletableFuture<Void> unused = end.thenRun(action);
+        var _ = end.thenRun(action);
     }
 
     /** True from just before the actions of {@link #whenClosed} run. For any thread. */

@@ -5,6 +5,7 @@ import io.ottla.wire.header.HeaderVersions;
 import io.ottla.wire.header.RequestHeader;
 import io.ottla.wire.io.Encoder;
 import io.ottla.wire.io.Varint;
+import java.util.Collections;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -47,7 +48,7 @@ public final class WideRequest {
         }
         List<String> found = new ArrayList<>();
         collectArrays(schema(api, version), "", found);
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /** The bytes of a request, without the frame's size. */

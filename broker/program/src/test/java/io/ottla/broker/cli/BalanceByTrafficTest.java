@@ -57,7 +57,7 @@ class BalanceByTrafficTest {
                         new ByteArraySerializer());
                 ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor()) {
             write(producer);
-            var unused = writer.scheduleWithFixedDelay(() -> write(producer), 0, 20, TimeUnit.MILLISECONDS);
+            var _ = writer.scheduleWithFixedDelay(() -> write(producer), 0, 20, TimeUnit.MILLISECONDS);
 
             assertThat(applyUnderLoad()).contains("Replicas to copy: 0,", "Done.");
             Await.until(() -> percentByLeader().values().stream().allMatch(percent -> percent <= 40));
@@ -83,7 +83,7 @@ class BalanceByTrafficTest {
 
     private static void write(KafkaProducer<byte[], byte[]> producer) {
         for (int index = 0; index < PARTITIONS; index++) {
-            var unused = producer.send(new ProducerRecord<>(TOPIC, index, null, new byte[recordBytes(index)]));
+            var _ = producer.send(new ProducerRecord<>(TOPIC, index, null, new byte[recordBytes(index)]));
         }
         producer.flush();
     }

@@ -53,7 +53,7 @@ public final class EncodingProducer {
         Input input = new Input(System.in, form);
         if (options.has("--dry-run")) {
             long fitting = input.forEach(draft -> {
-                var unused = records.apply(draft);
+                var _ = records.apply(draft);
             });
             Program.say("records that fit: " + fitting + "; none was sent");
             return;

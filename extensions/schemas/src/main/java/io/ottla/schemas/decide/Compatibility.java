@@ -11,6 +11,7 @@ import io.ottla.schemas.image.Level;
 import io.ottla.schemas.image.Registry;
 import io.ottla.schemas.image.Version;
 import io.ottla.schemas.parse.Parser;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -90,7 +91,7 @@ public final class Compatibility {
                     .limit(MESSAGES_MAX)
                     .forEach(one -> problems.add(sentences(one, direction, version)));
         }
-        return problems;
+        return Collections.unmodifiableList(problems);
     }
 
     /**

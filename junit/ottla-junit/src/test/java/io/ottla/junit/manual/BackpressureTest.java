@@ -47,7 +47,7 @@ class BackpressureTest {
             while (!handled.contains("next")) {
                 BackpressureExample.withSlowWork(consumer, worker, record -> {
                     if (isWorking.complete(null)) {
-                        var unused = shop.send(new ProducerRecord<>("orders", "next"));
+                        var _ = shop.send(new ProducerRecord<>("orders", "next"));
                         kafka.group("billing").expireMembers();
                         consumer.hasPolledNext.orTimeout(1, TimeUnit.MINUTES).join();
                     }

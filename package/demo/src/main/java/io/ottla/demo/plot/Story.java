@@ -6,6 +6,7 @@ import io.ottla.demo.cricket.MalformedBallException;
 import io.ottla.demo.cricket.Notification;
 import io.ottla.demo.cricket.Scoreboard;
 import io.ottla.demo.cricket.Statistics;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -93,7 +94,7 @@ public final class Story {
         for (Ball next : groups.get(audience).read(read.member(), ball)) {
             handOn(audience, next).ifPresent(lines::add);
         }
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     private Optional<String> handOn(Audience audience, Ball ball) {

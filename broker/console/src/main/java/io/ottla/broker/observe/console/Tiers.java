@@ -27,7 +27,7 @@ public record Tiers(Supplier<TierSnapshot> own, Predicate<String> isTiered) {
         Map<Integer, List<TopicPartition>> leaders = new TreeMap<>();
         for (Snapshot.Partition partition : topic.partitions()) {
             if (partition.leader() >= 0 && !snapshot.unreachable().containsKey(partition.leader())) {
-                leaders.computeIfAbsent(partition.leader(), unused -> new ArrayList<>())
+                leaders.computeIfAbsent(partition.leader(), _ -> new ArrayList<>())
                         .add(new TopicPartition(name, partition.index()));
             }
         }

@@ -12,6 +12,7 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.io.MalformedMessage;
+import java.util.Collections;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -303,7 +304,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
         for (Object event : decision.events()) {
             ((CoordinatorEvent) event).record().map(EncodedRecord::of).ifPresent(records::add);
         }
-        return records;
+        return Collections.unmodifiableList(records);
     }
 
     private void carryOut(CoordinatorDecision<E, R> decision, List<EncodedRecord> records, CoordinatorReply<R> reply) {

@@ -11,6 +11,7 @@ import io.ottla.wire.message.ConsumerGroupDescribeResponse;
 import io.ottla.wire.message.ConsumerProtocolAssignment;
 import io.ottla.wire.message.DescribeGroupsRequest;
 import io.ottla.wire.message.DescribeGroupsResponse;
+import java.util.Collections;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -109,7 +110,7 @@ final class GroupChecks {
         ConsumerProtocolAssignment.read(reader, reader.readInt16())
                 .assignedPartitions()
                 .forEach(topic -> partitions.addAll(topic.partitions()));
-        return partitions;
+        return Collections.unmodifiableList(partitions);
     }
 
     private Optional<ConsumerGroupDescribeResponse.DescribedGroup> consumer(GroupMachine machine, String groupId) {

@@ -89,7 +89,7 @@ record Brokers(List<? extends Member> members) {
 
     /** Sends a request whose response tells only of errors. */
     void tell(int id, ApiMessage request, ErrorCode... harmless) throws NotYetException {
-        ApiMessage unused = ask(id, request, ApiMessage.class, harmless);
+        var _ = ask(id, request, ApiMessage.class, harmless);
     }
 
     /** A controller in another process checks rights. So a request for it goes out under a broker's own login. */
@@ -152,7 +152,7 @@ record Brokers(List<? extends Member> members) {
     }
 
     void checkReachable(int id) throws NotYetException {
-        Optional<TestedNode> unused = node(id);
+        var _ = node(id);
     }
 
     /** The brokers that lead the partitions of a topic. */

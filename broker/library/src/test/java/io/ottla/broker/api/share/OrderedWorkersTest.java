@@ -91,7 +91,7 @@ class OrderedWorkersTest {
                     .all()
                     .get();
             for (int index = 0; index < KEYS * STEPS; index++) {
-                var unused = producer.send(new ProducerRecord<>("jobs", index / STEPS, index % STEPS));
+                var _ = producer.send(new ProducerRecord<>("jobs", index / STEPS, index % STEPS));
             }
         }
     }

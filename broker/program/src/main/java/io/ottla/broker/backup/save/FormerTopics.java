@@ -10,6 +10,7 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.transfer.LiveTopic;
 import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.wire.io.Uuid;
+import java.util.Collections;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +55,7 @@ record FormerTopics(BrokerCalls brokers, BackupStore store, Map<String, Uuid> sh
                     .filter(gap -> !gap.isAmong(accepted))
                     .ifPresent(gaps::add);
         }
-        return gaps;
+        return Collections.unmodifiableList(gaps);
     }
 
     private boolean isLost(Outline point) {

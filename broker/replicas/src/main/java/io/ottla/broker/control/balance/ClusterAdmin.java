@@ -232,7 +232,7 @@ public final class ClusterAdmin {
         for (Configs.Described found : describe(resources, keys)) {
             found.entries().stream()
                     .filter(each -> found.isOwn(each) && !"".equals(each.value()))
-                    .forEach(each -> values.computeIfAbsent(found.resource(), unused -> new TreeMap<>())
+                    .forEach(each -> values.computeIfAbsent(found.resource(), _ -> new TreeMap<>())
                             .put(each.name(), each.value() == null ? "?" : each.value()));
         }
         return values;

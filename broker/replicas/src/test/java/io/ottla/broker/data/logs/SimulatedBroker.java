@@ -256,7 +256,7 @@ public final class SimulatedBroker {
     public void stop(long brokerEpoch) {
         settle();
         var stopped = service.stopFlushing();
-        var unused = service.stopRecovering();
+        var _ = service.stopRecovering();
         settle();
         var closed = service.closeLogs();
         settle();

@@ -103,7 +103,7 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest,
             DescribeClusterRequest request,
             Responder<DescribeClusterResponse> responder) {
         DescribeClusterResponse response = answer(context, request);
-        var unused = question.answer(request.unknownTaggedFields(), context.access())
+        var _ = question.answer(request.unknownTaggedFields(), context.access())
                 .thenAccept(fields -> responder.send(response.unknownTaggedFields(fields)));
     }
 

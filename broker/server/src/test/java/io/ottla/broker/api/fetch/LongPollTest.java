@@ -184,7 +184,7 @@ class LongPollTest {
 
     @Test
     void noFetchWaitsOnAStoppingBroker() {
-        var unused = broker.service.endWaits();
+        var _ = broker.service.endWaits();
         broker.settle();
 
         assertThat(waiting(1, 0, 1, 2).isAnswered()).isTrue();

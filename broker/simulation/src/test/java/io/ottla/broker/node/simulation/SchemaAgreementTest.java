@@ -149,7 +149,7 @@ class SchemaAgreementTest {
         registry.register(1, "a");
         int leader = registry.leader();
         for (int index = 0; index < 60; index++) {
-            var unused = SimulatedRegistry.send(registry.node(leader), registration("near" + index, "near" + index));
+            var _ = SimulatedRegistry.send(registry.node(leader), registration("near" + index, "near" + index));
         }
         cluster.run(50);
 

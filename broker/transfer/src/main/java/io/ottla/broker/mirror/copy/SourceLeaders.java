@@ -44,7 +44,7 @@ final class SourceLeaders {
 
     void find(Copy copy) {
         if (wanted.isEmpty()) {
-            turn.atEndOfBurst(unused -> ask());
+            turn.atEndOfBurst(_ -> ask());
         }
         wanted.add(copy);
     }

@@ -71,7 +71,7 @@ public final class Validator {
     private final Map<String, Regex> namePatterns = new ConcurrentHashMap<>();
     private final SchemaRegistry registry = SchemaRegistry.builder()
             .defaultDialectId(DIALECT.getId())
-            .dialectRegistry((id, unused) -> DIALECT)
+            .dialectRegistry((id, _) -> DIALECT)
             .schemaRegistryConfig(SchemaRegistryConfig.builder()
                     .messageSource((key, fallback, locale, arguments) -> Faults.complaint(key, arguments))
                     .regularExpressionFactory(
