@@ -1,11 +1,11 @@
 package io.ottla.plugin;
 
-import java.util.Collections;
 import java.io.File;
 import java.net.URL;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.ottla.storage.checkpoint;
 
-import java.util.Collections;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;

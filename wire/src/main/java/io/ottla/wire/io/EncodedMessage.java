@@ -1,8 +1,8 @@
 package io.ottla.wire.io;
 
-import java.util.Collections;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
