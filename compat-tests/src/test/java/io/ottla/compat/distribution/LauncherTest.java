@@ -106,6 +106,18 @@ class LauncherTest {
     }
 
     @Test
+    void aMissingJavaIsToldFromAnOldOne(@TempDir Path home) throws IOException {
+        assertThat(launch("OTTLA_JAVA_HOME=" + home, "version").errors()).contains(home + " has no bin/java");
+
+        Files.createFile(Files.createDirectory(home.resolve("bin")).resolve("java"))
+                .toFile()
+                .setExecutable(true);
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"21.0.10\"\n");
+
+        assertThat(launch("OTTLA_JAVA_HOME=" + home, "version").errors()).contains("is not a Java 25 or newer");
+    }
+
+    @Test
     void stopExplainsHowABrokerIsStopped() {
         ToolResult stop = launch("OTTLA_JAVA_HOME=/none", "stop");
 

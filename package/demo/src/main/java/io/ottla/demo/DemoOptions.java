@@ -45,9 +45,10 @@ record DemoOptions(
         order within every match held and nothing was lost.
 
           --queue                       another demo: competing workers pay, pack and send orders, with retries and a
-                                        dead letter. It takes only the options for the broker, --prefix and --keep
+                                        dead letter. It takes only the options for the broker, --prefix, --keep
+                                        and --json
           --surge                       a third demo: Kafka Streams computes the prices of rides exactly once, on three
-                                        nodes of which one is killed. It takes only --seed
+                                        nodes of which one is killed. It takes only --seed and --json
           --bootstrap-server HOST:PORT  the broker; by default, the demo starts one. --bootstrap is the same
           --profile NAME                the broker of this profile, which must have neither TLS nor a login
           --matches N                   the number of simultaneous matches, 1 to 4 (4)
@@ -129,7 +130,7 @@ record DemoOptions(
             }
             if (given.contains("--surge")) {
                 allowOnly(
-                        OF_SURGE, given, " does not go with --surge, which starts its own nodes and takes only --seed");
+                        OF_SURGE, given, " does not go with --surge, which starts its own nodes and takes only --seed and --json");
             } else if (given.contains("--queue")) {
                 allowOnly(OF_QUEUE, given, " is for the cricket, and not for --queue");
             }
