@@ -72,8 +72,12 @@ class FolderLevelTest {
     void thePreviousKafkaReleaseRefusesANewerFolderAndLeavesItIntact() throws Exception {
         assertThat(use(FolderOwner.OTTLA, 0)).isEqualTo(LEVEL_OF_4_4);
         try (Target former = FolderOwner.FORMER_REFERENCE.create(settings)) {
+            // The metadata loader and the controller each refuse the level, and the first of them ends the process.
             assertThatThrownBy(former::start)
-                    .hasMessageContaining("No MetadataVersion with feature level " + LEVEL_OF_4_4);
+                    .message()
+                    .containsAnyOf(
+                            "No MetadataVersion with feature level " + LEVEL_OF_4_4,
+                            "featureLevel=" + LEVEL_OF_4_4 + "), but this controller only supports");
         }
         assertThat(use(FolderOwner.OTTLA, 1)).isEqualTo(LEVEL_OF_4_4);
     }
