@@ -162,7 +162,9 @@ def on_laptops(suite: Suite) -> Iterator[Step]:
         return [f"{test.module}:{test.name}" for test in suite.tests if test.matches(patterns)]
 
     for system in ("windows", "macos"):
-        yield simulated(f"laptops/{system}-disk", [f"-Dottla.disk={system}", "-Dottla.seeds=10", *chosen(ON_OTHER_DISKS)])
+        step = simulated(f"laptops/{system}-disk", [f"-Dottla.disk={system}", "-Dottla.seeds=10", *chosen(ON_OTHER_DISKS)])
+        # One of these tests lowers the priority of a thread, and a step in the background has the lowest already.
+        yield replace(step, places=1)
     command = [sys.executable, "-B", ".ci/steps/wine.py", *chosen(UNDER_WINE)]
     yield Step("laptops/wine", lambda _: command, counts_tests=True, places=1)
 
