@@ -139,9 +139,10 @@
       - ArrayRecordComponent: if records of bytes are compared, they have their own equals.
       - ImmutableEnumChecker: it takes unmodifiable lists and records for mutable ones.
       - InlineFormatString: a long template reads better beside the code that fills it.
+      - UnnamedVariable, IfChainToSwitch: both forms are correct, and the author picks the clearer one.
       A module can add its own exceptions.
     -->
-    <error.prone.arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:ReferenceEquality:OFF -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineFormatString:OFF ${static.analysis.exceptions}</error.prone.arg>
+    <error.prone.arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:ReferenceEquality:OFF -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineFormatString:OFF -Xep:UnnamedVariable:OFF -Xep:IfChainToSwitch:OFF ${static.analysis.exceptions}</error.prone.arg>
     <static.analysis.exceptions/>
 
     <!-- The quick tier of tests. The profiles below select the others, and docs/internals/tests.md describes them. -->

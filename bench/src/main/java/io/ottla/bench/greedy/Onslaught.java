@@ -57,7 +57,10 @@ final class Onslaught {
     private void repeat(RawClient client, Frame frame, boolean readsResponses) {
         try {
             client.send(frame);
-            while (readsResponses) {
+            if (!readsResponses) {
+                return;
+            }
+            while (true) {
                 largestBytes.accumulateAndGet(client.skipResponse(), Math::max);
                 responses.incrementAndGet();
                 client.send(frame);

@@ -2,6 +2,7 @@ package io.ottla.inventory;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -184,7 +185,7 @@ final class TextFlow {
                 added.add(maker.sibling(call));
             }
         }
-        return added;
+        return Collections.unmodifiableList(added);
     }
 
     private static List<Instruction> find(Map<String, List<Instruction>> index, List<String> members) {

@@ -3,6 +3,7 @@ package io.ottla.compat.generated;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -86,6 +87,6 @@ final class ConfigKeys {
         if (type == LIST && dice.percent(40)) {
             return List.of(dice.oneOf(words) + dice.oneOf(List.of(",", " , ")) + dice.oneOf(words));
         }
-        return words;
+        return Collections.unmodifiableList(words);
     }
 }

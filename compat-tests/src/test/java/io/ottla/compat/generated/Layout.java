@@ -4,6 +4,7 @@ import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -72,7 +73,7 @@ enum Layout {
             nodes.add(broker(
                     common(folder, id).with(quorum).with(settings("brokers")).with("process.roles", "broker"), ""));
         }
-        return nodes;
+        return Collections.unmodifiableList(nodes);
     }
 
     private static TargetSettings common(Path folder, int id) {

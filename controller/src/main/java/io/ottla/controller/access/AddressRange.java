@@ -141,7 +141,7 @@ public record AddressRange(int addressBits, int prefixLength, BigInteger prefix)
         List<String> end = split(text.substring(gap + 2));
         groups.addAll(Collections.nCopies(Math.max(1, GROUPS - groups.size() - end.size()), "0"));
         groups.addAll(end);
-        return groups;
+        return Collections.unmodifiableList(groups);
     }
 
     private static List<String> split(String text) {

@@ -5,6 +5,7 @@ import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -37,6 +38,6 @@ final class OfflineDirectories {
         // These come last, so that a leader with the new partition epoch also knows of the failure.
         records.addAll(
                 new PartitionUpdates(input).endProposalsFor(broker.id(), failed).records());
-        return records;
+        return Collections.unmodifiableList(records);
     }
 }

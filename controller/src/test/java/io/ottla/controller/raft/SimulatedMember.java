@@ -7,6 +7,7 @@ import io.ottla.wire.io.Uuid;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -308,7 +309,7 @@ final class SimulatedMember {
         });
         noteVote(input, ready);
         ready.messages().forEach(message -> messages.add(filled(message)));
-        return messages;
+        return Collections.unmodifiableList(messages);
     }
 
     private void add(Entry entry) {

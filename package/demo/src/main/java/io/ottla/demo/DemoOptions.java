@@ -130,7 +130,9 @@ record DemoOptions(
             }
             if (given.contains("--surge")) {
                 allowOnly(
-                        OF_SURGE, given, " does not go with --surge, which starts its own nodes and takes only --seed and --json");
+                        OF_SURGE,
+                        given,
+                        " does not go with --surge, which starts its own nodes and takes only --seed and --json");
             } else if (given.contains("--queue")) {
                 allowOnly(OF_QUEUE, given, " is for the cricket, and not for --queue");
             }

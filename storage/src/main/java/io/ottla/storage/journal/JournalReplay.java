@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -207,7 +208,7 @@ public final class JournalReplay {
         try {
             CheckpointText.parse(content, 3)
                     .forEach(words -> offsets.put(words.get(0) + "-" + words.get(1), Long.parseLong(words.get(2))));
-            return offsets;
+            return Collections.unmodifiableMap(offsets);
         } catch (IOException | NumberFormatException damagedOrMissing) {
             return Map.of();
         }

@@ -13,6 +13,7 @@ import io.ottla.tools.registry.LazyRegistry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,7 +90,7 @@ final class Writing {
             records.add(
                     new ProducerRecord<>(topic, partition, record.timestamp(), record.key(), null, record.headers()));
         }
-        return records;
+        return Collections.unmodifiableList(records);
     }
 
     /** True if a record so far had a key. */

@@ -2,6 +2,7 @@ package io.ottla.demo.plot;
 
 import io.ottla.demo.cricket.Ball;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ final class GroupProgress {
             inOrder.add(waiting.remove(last));
         }
         handedOn.put(matchId, last);
-        return inOrder;
+        return Collections.unmodifiableList(inOrder);
     }
 
     private void checkOrder(Member member, Ball ball) {

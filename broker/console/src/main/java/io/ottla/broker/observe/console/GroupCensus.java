@@ -22,6 +22,7 @@ import io.ottla.wire.message.OffsetFetchRequest;
 import io.ottla.wire.message.OffsetFetchResponse;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -310,7 +311,7 @@ final class GroupCensus implements AutoCloseable {
             }
             committed.put(group, positions(group, offsets, topics));
         }
-        return committed;
+        return Collections.unmodifiableMap(committed);
     }
 
     /** Returns a group's offset and lag in each partition. */

@@ -150,8 +150,11 @@ final class MessageReader {
     /** Reads the last messages before {@code end}. If they are too large to read at once, leaves out the oldest. */
     private void readBefore(LedPartition source, long start, long end) throws IOException, Refusal {
         int partition = source.partition().partition();
+        if (start >= end) {
+            return;
+        }
         long span = window.span();
-        while (start < end) {
+        while (true) {
             long from = Math.max(start, end - span);
             MessageScan scan = scan(source, from, end);
             if (scan.hasReachedEnd() || span == 1) {

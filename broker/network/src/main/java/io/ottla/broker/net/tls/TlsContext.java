@@ -239,7 +239,7 @@ final class TlsContext {
                     chains.add(Arrays.copyOf(chain, chain.length, X509Certificate[].class));
                 }
             }
-            return chains;
+            return Collections.unmodifiableList(chains);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

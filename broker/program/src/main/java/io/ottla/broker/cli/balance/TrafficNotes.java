@@ -68,7 +68,7 @@ final class TrafficNotes {
                     + Words.some(Move.replicasToCopy(heldBack), "more replica") + " would make a broker too busy.");
         }
         onHotPartitions().or(this::onBusiestBroker).ifPresent(lines::add);
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     private Optional<String> onHotPartitions() {

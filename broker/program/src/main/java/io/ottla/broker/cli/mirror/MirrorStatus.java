@@ -13,6 +13,7 @@ import io.ottla.broker.transfer.stock.Stock;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -88,7 +89,7 @@ public final class MirrorStatus {
                     table(source, topics, keeper.map(KeeperReport::leftRecords).orElse(Map.of())));
             keeper.map(MirrorStatus::problems).orElse(List.of()).forEach(problem -> lines.add("  " + problem));
         });
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     /** Some problems are gaps too, and are then shown with their advice. */

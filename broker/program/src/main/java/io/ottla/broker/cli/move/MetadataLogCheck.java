@@ -10,6 +10,7 @@ import io.ottla.storage.disk.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -48,7 +49,7 @@ public final class MetadataLogCheck {
                         "user " + LogText.printable(user.name()),
                         "its password is for the unknown mechanism " + user.mechanism() + " of SCRAM",
                         "Give the user a password for SCRAM-SHA-512, and delete the other password.")));
-        return findings;
+        return Collections.unmodifiableList(findings);
     }
 
     private static List<Finding> ofSettings(ConfigResource resource, Map<String, String> own) {

@@ -10,6 +10,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
 import java.util.TreeSet;
@@ -45,6 +46,6 @@ public final class Pitfalls {
                 found.add("Kafka's tools misread the letters beyond ASCII in " + key + "; write them as \\u00e4 for ä");
             }
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 }

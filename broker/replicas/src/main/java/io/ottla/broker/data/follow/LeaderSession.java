@@ -7,7 +7,6 @@ import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchRequest.FetchPartition;
 import io.ottla.wire.message.FetchRequest.FetchTopic;
 import io.ottla.wire.message.FetchRequest.ForgottenTopic;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -132,7 +131,7 @@ final class LeaderSession {
                     .add(replica.partition());
             return true;
         });
-        return new ArrayList<>(topics.values());
+        return List.copyOf(topics.values());
     }
 
     /**

@@ -3,6 +3,7 @@ package io.ottla.broker.data.wait;
 import io.ottla.broker.shard.Timers;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -93,7 +94,7 @@ public final class WaitingRoom<K, W> {
         for (Seat<K, W> seat : waiting) {
             waiters.add(seat.waiter);
         }
-        return waiters;
+        return Collections.unmodifiableList(waiters);
     }
 
     /** Lets all waiters expire before their deadlines, in the order in which they came. */

@@ -14,6 +14,7 @@ import io.ottla.wire.message.DescribeProducersResponse;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +67,7 @@ record MissingRights(BrokerCalls brokers) {
                 refused.add(id);
             }
         }
-        return refused;
+        return Collections.unmodifiableSet(refused);
     }
 
     Set<String> toAlterConfigs(ConfigResource.Type type, Collection<String> names) throws IOException {

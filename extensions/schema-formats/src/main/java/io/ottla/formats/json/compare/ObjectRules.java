@@ -7,6 +7,7 @@ import io.ottla.formats.json.model.Rule;
 import io.ottla.formats.json.pattern.Regex;
 import io.ottla.schemas.format.Incompatibility;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -171,7 +172,7 @@ final class ObjectRules {
         }
         List<Node> schemas = new ArrayList<>();
         writer.rules(Rule.Properties.class).forEach(rule -> schemas.addAll(schemasOf(rule, name)));
-        return schemas;
+        return Collections.unmodifiableList(schemas);
     }
 
     private List<Node> schemasOf(Rule.Properties rule, String name) {
