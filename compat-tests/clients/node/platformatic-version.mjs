@@ -1,4 +1,4 @@
-// Loads a version of @platformatic/kafka. By default, this is the last one of version 1. The variable
+// Loads a version of @platformatic/kafka. By default, this is one of the major version 1. The variable
 // PLATFORMATIC_PACKAGE names another one of package.json.
 
 import { createRequire } from 'node:module'
