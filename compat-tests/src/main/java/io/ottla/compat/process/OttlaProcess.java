@@ -8,8 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 
-/** Ottla, started from its packaged distribution as a user would. For use by one thread. */
+/**
+ * Ottla, started from its packaged distribution as a user would. For use by one thread.
+ *
+ * <p>It has Kafka's defaults, since the same tests run on Kafka. {@code -Dcompat.defaults=ottla} gives all brokers
+ * Ottla's own, and a test of those sets {@link #DEFAULTS_KEY}.
+ */
 public final class OttlaProcess extends BrokerProcess {
+    public static final String DEFAULTS_KEY = "ottla.defaults";
+
     private final Path home;
     private final List<String> javaOptions;
     private Path propertiesFile;
@@ -44,6 +51,7 @@ public final class OttlaProcess extends BrokerProcess {
                 "listeners",
                 "PLAINTEXT://" + settings().host() + ":" + settings().port());
         properties.putIfAbsent("log.dirs", settings().dataFolder().toString());
+        properties.putIfAbsent(DEFAULTS_KEY, System.getProperty("compat.defaults", "kafka"));
         propertiesFile = writeProperties(properties);
     }
 

@@ -5,6 +5,7 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.config.ClusterListeners;
 import io.ottla.broker.config.GivenKeys;
 import io.ottla.broker.config.RequiredJava;
+import io.ottla.broker.config.SafeDefaults;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.broker.testing.OttlaControl;
@@ -120,9 +121,14 @@ public final class OttlaCluster implements AutoCloseable {
         }
     }
 
+    /** A test must show how Kafka behaves, and the cluster's data is temporary. */
+    private static Settings.Builder withKafkasDefaults() {
+        return Settings.builder().set(SafeDefaults.KEY, SafeDefaults.OF_KAFKA);
+    }
+
     private void planSingle(int wantedPort, BiConsumer<Integer, Settings.Builder> settings) {
         members.add(new ClusterMember(testbed, 1, wantedPort, Optional.empty(), port -> {
-            Settings.Builder builder = Settings.builder().listen("localhost", port);
+            Settings.Builder builder = withKafkasDefaults().listen("localhost", port);
             settings.accept(1, builder);
             return builder.data(folder);
         }));
@@ -140,7 +146,7 @@ public final class OttlaCluster implements AutoCloseable {
             HeldPort controller = controllers.get(id - 1);
             int controllerPort = controller.port();
             members.add(new ClusterMember(testbed, id, ports.get(id - 1), Optional.of(controller), port -> {
-                Settings.Builder builder = Settings.builder()
+                Settings.Builder builder = withKafkasDefaults()
                         .set("default.replication.factor", Integer.toString(replicas))
                         .set("controller.quorum.election.timeout.ms", ELECTION_MS)
                         .set("min.insync.replicas", Integer.toString(Math.max(1, replicas - 1)));

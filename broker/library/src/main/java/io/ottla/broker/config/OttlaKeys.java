@@ -83,6 +83,7 @@ final class OttlaKeys {
     static final String JOURNAL_MAX_BYTES = "ottla.journal.max.bytes";
 
     private static final Set<String> ALL = Set.of(
+            SafeDefaults.KEY,
             JOURNAL_MAX_BYTES,
             SHARDS,
             RackRanges.KEY,

@@ -58,6 +58,7 @@ final class SettingsReader {
         MissingFeatures.drop(keys);
         RackKeys.dropEmpty(keys);
         TierKeys.imply(keys);
+        SafeDefaults.addTo(keys.values(), temporaryData);
         if (!keys.nameControllers()) {
             keys.warnings().addAll(ReplicationFactors.limitToOne(keys.values()));
         }

@@ -1,0 +1,58 @@
+package io.ottla.broker.config;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * The settings in which Ottla's defaults differ from Kafka's, since Kafka's can lose, falsify or leak data.
+ *
+ * <p>A node gets each value of this table unless its settings have the key. With {@code ottla.defaults=kafka} it gets
+ * none. So no other code knows the switch: the reader of each key behaves like Kafka while the key is not set.
+ */
+public final class SafeDefaults {
+    /** The switch: {@link #OF_OTTLA} or {@link #OF_KAFKA}. */
+    public static final String KEY = "ottla.defaults";
+
+    public static final String OF_OTTLA = "ottla";
+    public static final String OF_KAFKA = "kafka";
+
+    /**
+     * One default.
+     *
+     * @param change what a cluster that comes from Kafka gains or notices, as a sentence without its full stop
+     */
+    public record Row(String key, String value, String change) {}
+
+    private static final List<Row> ROWS = List.of(
+            // Records on disk
+
+            // Replicas
+
+            // Retention and offsets
+
+            // Share groups
+
+            // Access
+            );
+
+    private SafeDefaults() {}
+
+    /** Returns the defaults that a node with these keys gets. */
+    public static List<Row> inForce(Map<String, String> given) {
+        String choice = given.getOrDefault(KEY, OF_OTTLA);
+        return switch (choice.strip().toLowerCase(Locale.ROOT)) {
+            case OF_OTTLA ->
+                ROWS.stream().filter(row -> !given.containsKey(row.key())).toList();
+            case OF_KAFKA -> List.of();
+            default -> throw SettingsException.wrong(KEY, choice, OF_OTTLA + " or " + OF_KAFKA);
+        };
+    }
+
+    /** @param temporaryData true for a broker in a test, which must show how Kafka behaves unless it asks otherwise */
+    static void addTo(Map<String, String> keys, boolean temporaryData) {
+        if (!temporaryData || keys.containsKey(KEY)) {
+            inForce(keys).forEach(row -> keys.put(row.key(), row.value()));
+        }
+    }
+}
