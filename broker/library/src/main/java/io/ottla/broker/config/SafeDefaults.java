@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The settings in which Ottla's defaults differ from Kafka's, since Kafka's can lose, falsify or leak data.
@@ -24,17 +25,17 @@ public final class SafeDefaults {
      */
     public record Row(String key, String value, String change) {}
 
-    private static final List<Row> ROWS = List.of(
-            // Records on disk
+    private static final Row[] ROWS = {
+        // Records on disk
 
-            // Replicas
+        // Replicas
 
-            // Retention and offsets
+        // Retention and offsets
 
-            // Share groups
+        // Share groups
 
-            // Access
-            );
+        // Access
+    };
 
     private SafeDefaults() {}
 
@@ -43,7 +44,7 @@ public final class SafeDefaults {
         String choice = given.getOrDefault(KEY, OF_OTTLA);
         return switch (choice.strip().toLowerCase(Locale.ROOT)) {
             case OF_OTTLA ->
-                ROWS.stream().filter(row -> !given.containsKey(row.key())).toList();
+                Stream.of(ROWS).filter(row -> !given.containsKey(row.key())).toList();
             case OF_KAFKA -> List.of();
             default -> throw SettingsException.wrong(KEY, choice, OF_OTTLA + " or " + OF_KAFKA);
         };
