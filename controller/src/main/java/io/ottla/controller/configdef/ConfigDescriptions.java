@@ -1,5 +1,6 @@
 package io.ottla.controller.configdef;
 
+import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.image.ConfigResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,6 +105,14 @@ public final class ConfigDescriptions {
                 .map(config -> overrides.containsKey(config.name())
                         ? config.withValue(overrides.get(config.name()))
                         : config.from(broker.sourceOfTopicDefault(config.name())))
+                .toList();
+    }
+
+    /** Returns the descriptions of a topic's keys with the minimum of {@link AutoMinInSync}, in place of the default. */
+    public static List<ConfigDescription> withRaisedMinInSync(List<ConfigDescription> ofTopic) {
+        String raised = Integer.toString(AutoMinInSync.RAISED);
+        return ofTopic.stream()
+                .map(config -> config.name().equals(AutoMinInSync.KAFKAS_KEY) ? config.withValue(raised) : config)
                 .toList();
     }
 

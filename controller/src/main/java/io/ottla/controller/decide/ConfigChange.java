@@ -1,6 +1,7 @@
 package io.ottla.controller.decide;
 
 import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.record.VersionedRecord;
@@ -171,7 +172,8 @@ record ConfigChange(List<VersionedRecord> records, Optional<ApiError> error) {
     private static boolean changesMinInsyncReplicas(List<VersionedRecord> records) {
         return records.stream()
                 .anyMatch(record -> record.message() instanceof ConfigRecord config
-                        && config.name().equals(MIN_INSYNC_REPLICAS));
+                        && (config.name().equals(MIN_INSYNC_REPLICAS)
+                                || config.name().equals(AutoMinInSync.KEY)));
     }
 
     private static Optional<ApiError> invalid(String message) {

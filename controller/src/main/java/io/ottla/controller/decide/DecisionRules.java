@@ -1,6 +1,7 @@
 package io.ottla.controller.decide;
 
 import io.ottla.storage.budget.StateBudget;
+import java.util.OptionalInt;
 
 /**
  * The settings that the controller's decisions depend on, fixed while it runs.
@@ -8,12 +9,14 @@ import io.ottla.storage.budget.StateBudget;
  * @param nodeId this node
  * @param defaultPartitions the number of partitions of a new topic, if its creator gives none ({@code num.partitions})
  * @param defaultReplicationFactor the number of replicas of each partition, if the creator of the topic gives none
- *     ({@code default.replication.factor})
+ *     ({@code default.replication.factor}); empty to follow the {@link ExpectedBrokers}
+ * @param isBroker tells if this node is a broker too
  */
 public record DecisionRules(
         int nodeId,
+        boolean isBroker,
         int defaultPartitions,
-        short defaultReplicationFactor,
+        OptionalInt defaultReplicationFactor,
         ConfigRules configs,
         FeaturePolicy features,
         TokenRules tokens,
@@ -29,8 +32,9 @@ public record DecisionRules(
             TokenRules tokens) {
         this(
                 nodeId,
+                true,
                 defaultPartitions,
-                defaultReplicationFactor,
+                OptionalInt.of(defaultReplicationFactor),
                 configs,
                 features,
                 tokens,

@@ -41,7 +41,7 @@ public record Detours(int follower, List<TopicPartition> partitions) implements 
     private static void change(TopicImage topic, int id, LeaderReach reach, PartitionUpdates updates) {
         PartitionRegistration partition = reach.partition();
         ReplicaList successors = reach.successors();
-        int minIsr = updates.minIsr(topic);
+        int minIsr = updates.minIsr(topic, id);
         if (successors.isEmpty() || !updates.handOver(topic, id, successors, reach.inSyncAfterHandover(minIsr))) {
             ReplicaList inSync = reach.inSync(minIsr);
             if (!inSync.equals(partition.isr())) {

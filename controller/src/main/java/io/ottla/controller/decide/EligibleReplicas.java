@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.MetadataVersion;
@@ -44,6 +45,25 @@ final class EligibleReplicas {
             topics.all().forEach(topic -> records.addAll(kept(topic, input.version())));
         } else if (topics.topic(resource.name()) != null) {
             records.addAll(kept(topics.topic(resource.name()), input.version()));
+        }
+        return records;
+    }
+
+    /** Clears the ELR of the partitions that other brokers lead, when a broker that lacks {@link AutoMinInSync} registers. */
+    static List<VersionedRecord> clearedForBroker(int brokerId, DecisionInput input) {
+        List<VersionedRecord> records = new ArrayList<>();
+        for (TopicImage topic : input.image().topics().all()) {
+            topic.partitions().forEach((id, partition) -> {
+                if (partition.hasLeader()
+                        && partition.leader() != brokerId
+                        && !partition.elr().isEmpty()) {
+                    PartitionChangeRecord change = new PartitionChangeRecord()
+                            .topicId(topic.id())
+                            .partitionId(id)
+                            .eligibleLeaderReplicas(List.of());
+                    records.add(new VersionedRecord(change, input.version().partitionRecordVersion()));
+                }
+            });
         }
         return records;
     }

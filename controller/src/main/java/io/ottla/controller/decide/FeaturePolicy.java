@@ -1,6 +1,7 @@
 package io.ottla.controller.decide;
 
 import io.ottla.controller.image.BrokerRegistration;
+import io.ottla.controller.image.ControllerRegistration;
 import io.ottla.controller.image.FeatureRange;
 import io.ottla.controller.image.FeaturesImage;
 import io.ottla.controller.image.MetadataVersion;
@@ -57,6 +58,15 @@ public record FeaturePolicy(SortedMap<String, FeatureRange> supported) {
         features.put(BrokerRegistration.VERIFIES_FEATURE, new FeatureRange((short) 0, (short) 1));
         features.put(BrokerRegistration.MARKS_FEATURE, new FeatureRange((short) 0, (short) 1));
         features.put(BrokerRegistration.ABSENT_LOGS_FEATURE, new FeatureRange((short) 0, (short) 1));
+        return features;
+    }
+
+    /** The features that a controller names in its registration. */
+    public SortedMap<String, FeatureRange> ofController(boolean isBroker) {
+        SortedMap<String, FeatureRange> features = new TreeMap<>(supported);
+        if (!isBroker) {
+            features.put(ControllerRegistration.NO_BROKER_FEATURE, new FeatureRange((short) 0, (short) 1));
+        }
         return features;
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.api.ErrorCode;
@@ -77,7 +78,19 @@ public record IncrementalAlterConfigs(Map<ConfigResource, Map<String, Change>> c
                 }
             }
         }
+        if (asksForMinimumOfOne(resource, values) && AutoMinInSync.isKnownToAll(input.image())) {
+            values.putIfAbsent(AutoMinInSync.KEY, Optional.of("false"));
+        }
         return ConfigChange.of(resource, values, input).checkedBy(input.policy(), resource, keys.keySet());
+    }
+
+    /** The cluster's {@code min.insync.replicas} is 1 by default, so the value alone would not show that it is meant. */
+    private static boolean asksForMinimumOfOne(ConfigResource resource, Map<String, Optional<String>> values) {
+        return resource.type() == ConfigResource.Type.BROKER
+                && resource.name().isEmpty()
+                && values.getOrDefault(AutoMinInSync.KAFKAS_KEY, Optional.empty())
+                        .filter(value -> value.strip().equals("1"))
+                        .isPresent();
     }
 
     private static boolean isList(ConfigResource resource, String key, DecisionInput input) {

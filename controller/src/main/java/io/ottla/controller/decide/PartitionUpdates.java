@@ -6,6 +6,7 @@ import io.ottla.controller.decide.election.Elected;
 import io.ottla.controller.decide.election.Election;
 import io.ottla.controller.decide.election.LeaderChoice;
 import io.ottla.controller.decide.election.PartitionId;
+import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.MetadataVersion;
@@ -37,6 +38,9 @@ public final class PartitionUpdates {
     private final MetadataVersion version;
     /** The default values of topic configurations, computed once. Most topics set none of their own. */
     private final Map<String, String> topicDefaults = new HashMap<>();
+
+    /** Null until it is needed, since it takes time for each broker. */
+    private Boolean isMinInSyncAuto;
 
     private final List<VersionedRecord> records = new ArrayList<>();
 
@@ -228,9 +232,15 @@ public final class PartitionUpdates {
     }
 
     /** {@code min.insync.replicas}, capped at the number of replicas. */
-    public int minIsr(TopicImage topic) {
+    public int minIsr(TopicImage topic, int partitionId) {
         int configured = Integer.parseInt(topicValue(ConfigChange.MIN_INSYNC_REPLICAS, topic));
-        return Math.min(configured, topic.partition(0).replicas().size());
+        if (isMinInSyncAuto == null) {
+            isMinInSyncAuto = AutoMinInSync.isOn(image);
+        }
+        return isMinInSyncAuto
+                        && AutoMinInSync.raises(image.configs().ofTopic(topic.name()), topic.partition(partitionId))
+                ? AutoMinInSync.RAISED
+                : Math.min(configured, topic.partition(0).replicas().size());
     }
 
     private LeaderChoice choice(
@@ -299,7 +309,7 @@ public final class PartitionUpdates {
         PartitionChange.Rules rules = new PartitionChange.Rules(
                 version,
                 image.features().hasEligibleLeaderReplicas(),
-                minIsr(topic),
+                minIsr(topic, partitionId),
                 mayRemove(topic, partitionId, target));
         return new PartitionChange(topic.partition(partitionId), target, doubted, choice, rules).record();
     }
@@ -317,7 +327,7 @@ public final class PartitionUpdates {
         return reporters
                 .filter(replica -> input.sessions().logs().isWhole(id, replica, image))
                 .containsAll(new RemovalGuard(target.replicas(), target.isr(), image.nodes())
-                        .awaited(partition, minIsr(topic)));
+                        .awaited(partition, minIsr(topic, partitionId)));
     }
 
     private String topicValue(String key, TopicImage topic) {

@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.DirectoryIds;
@@ -71,6 +72,9 @@ public record RegisterBroker(
         BrokerRegistration registration = registration(same ? existing : null, input);
         MetadataVersion version = input.version();
         List<VersionedRecord> records = updates.records();
+        if (!features.containsKey(AutoMinInSync.FEATURE) && AutoMinInSync.isOn(input.image())) {
+            records.addAll(EligibleReplicas.clearedForBroker(brokerId, input));
+        }
         for (String feature : featuresToTurnOff(input.image())) {
             records.add(
                     new VersionedRecord(new FeatureLevelRecord().name(feature).featureLevel((short) 0), 0));

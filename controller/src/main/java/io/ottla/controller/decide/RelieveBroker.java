@@ -61,7 +61,7 @@ public record RelieveBroker(int brokerId, long brokerEpoch) implements BrokerCom
         }
         ReplicaList others = partition.isr().without(brokerId);
         ReplicaList sound = others.filter(other -> isSound(other, input));
-        boolean isSpare = sound.size() >= updates.minIsr(topic);
+        boolean isSpare = sound.size() >= updates.minIsr(topic, id);
         if (partition.leader() == brokerId) {
             ReplicaList successors = sound.filter(other -> !input.sessions().isOverdue(other));
             return updates.handOver(topic, id, successors, isSpare ? others : partition.isr()) && isSpare;

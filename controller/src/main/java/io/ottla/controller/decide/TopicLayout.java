@@ -58,7 +58,10 @@ sealed interface TopicLayout {
         }
         int count = topic.partitions() == CreateTopics.DEFAULT ? input.rules().defaultPartitions() : topic.partitions();
         int replicationFactor = topic.replicationFactor() == CreateTopics.DEFAULT
-                ? input.rules().defaultReplicationFactor()
+                ? input.rules()
+                        .defaultReplicationFactor()
+                        .orElseGet(() -> ExpectedBrokers.replicas(
+                                input.image().nodes(), input.voters().ids()))
                 : topic.replicationFactor();
         try {
             return place(count, replicationFactor, input);
@@ -101,8 +104,8 @@ sealed interface TopicLayout {
     /** Plans {@code count} partitions on brokers that the placement chooses. */
     static TopicLayout place(int count, int replicationFactor, DecisionInput input) throws PlacementException {
         List<PartitionRegistration> partitions = new ArrayList<>(count);
-        for (ReplicaList replicas :
-                StripedPlacement.place(UsableBrokers.of(input), count, replicationFactor, input.random())) {
+        for (ReplicaList replicas : StripedPlacement.place(
+                UsableBrokers.of(input, replicationFactor), count, replicationFactor, input.random())) {
             Optional<PartitionRegistration> partition =
                     NewPartitions.create(replicas, input.image().nodes());
             if (partition.isEmpty()) {

@@ -129,7 +129,10 @@ final class ControllerActivation {
                 Ids.random(environment.random()),
                 false,
                 listeners,
-                TreePMap.from(environment.rules().features().supported()),
+                TreePMap.from(environment
+                        .rules()
+                        .features()
+                        .ofController(environment.rules().isBroker())),
                 Optional.ofNullable(image.nodes().controllers().get(settings.nodeId()))
                         .flatMap(ControllerRegistration::rack));
     }

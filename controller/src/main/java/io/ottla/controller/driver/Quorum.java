@@ -256,7 +256,9 @@ final class Quorum {
 
     /** The facts for the decisions of this leader. */
     VoterFacts voterFacts() {
-        return kraftVersion() > 0 ? VoterFacts.DYNAMIC : reports.facts(voters(), core.followers());
+        return kraftVersion() > 0
+                ? new VoterFacts(kraftVersion(), List.copyOf(voters().ids()), List.of())
+                : reports.facts(voters(), core.followers());
     }
 
     /**

@@ -24,6 +24,9 @@ public record ControllerRegistration(
         TreePMap<String, FeatureRange> features,
         Optional<String> rack) {
 
+    /** The feature by which a node says that it is only a controller. It exists only in registrations. */
+    public static final String NO_BROKER_FEATURE = "ottla.no.broker";
+
     /** A controller without a rack. */
     public ControllerRegistration(
             int id,

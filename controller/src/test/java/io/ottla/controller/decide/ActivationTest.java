@@ -20,7 +20,14 @@ final class ActivationTest {
         DecisionRules rules =
                 new DecisionRules(1, 1, (short) 1, new FakeConfigRules(), FeaturePolicy.CURRENT, TokenRules.DISABLED);
         DecisionInput input = new DecisionInput(
-                image, 0, 0, VoterFacts.DYNAMIC, new Random(1), new FakeSessions(), rules, Policy.NONE);
+                image,
+                0,
+                0,
+                new VoterFacts((short) 1, List.of(), List.of()),
+                new Random(1),
+                new FakeSessions(),
+                rules,
+                Policy.NONE);
         if (activation.decide(input) instanceof Decision.Accepted<Activation.Done> accepted) {
             return accepted.records().stream()
                     .map(record -> record.message().getClass().getSimpleName())

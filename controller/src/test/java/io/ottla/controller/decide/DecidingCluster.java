@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.SortedMap;
@@ -39,6 +40,8 @@ public final class DecidingCluster {
     private List<VersionedRecord> lastRecords = List.of();
     private TokenRules tokens = TokenRules.DISABLED;
     private MetadataBudget budget = new MetadataBudget(1, StateBudget.unlimited());
+    private OptionalInt defaultReplicas = OptionalInt.of(1);
+    private List<Integer> voters = List.of();
     private boolean heals;
     private boolean notesAbsentLogs = true;
     private long nextOffset;
@@ -67,6 +70,13 @@ public final class DecidingCluster {
     /** Sets whether the brokers that register from now on report their logs. At first, they do not. */
     public DecidingCluster healing(boolean isOn) {
         heals = isOn;
+        return this;
+    }
+
+    /** Lets the default number of replicas follow the brokers of a cluster with these voters. */
+    public DecidingCluster countingBrokers(Integer... voterIds) {
+        defaultReplicas = OptionalInt.empty();
+        voters = List.of(voterIds);
         return this;
     }
 
@@ -186,10 +196,17 @@ public final class DecidingCluster {
     }
 
     public <R> Decision<R> decide(Command<R> command) {
-        DecisionRules rules =
-                new DecisionRules(1, 3, (short) 1, new FakeConfigRules(), FeaturePolicy.CURRENT, tokens, budget);
+        DecisionRules rules = new DecisionRules(
+                1, true, 3, defaultReplicas, new FakeConfigRules(), FeaturePolicy.CURRENT, tokens, budget);
         return command.decide(new DecisionInput(
-                image(), sessions.nowMs, nextOffset, VoterFacts.DYNAMIC, random, sessions, rules, Policy.NONE));
+                image(),
+                sessions.nowMs,
+                nextOffset,
+                new VoterFacts((short) 1, voters, List.of()),
+                random,
+                sessions,
+                rules,
+                Policy.NONE));
     }
 
     public void use(TokenRules rules) {

@@ -39,9 +39,10 @@ public final class DynamicKeys {
             + "((?<tls>ssl\\.(?!engine\\.factory\\.class$).+)|max\\.connections|max\\.connection\\.creation\\.rate)");
 
     /** The keys in which Ottla's nodes and commands keep their state. */
-    private static final Pattern STATE = Pattern.compile("ottla\\.(tier\\.claimed|schemas\\.deleted\\.epoch"
-            + "|balance\\.(cordoned|throttled|leader\\.surplus|settled\\.brokers|drained\\.\\d+)"
-            + "|mirror\\.[^.]+\\.(topics|groups|acls|throttle|cluster\\.id))");
+    private static final Pattern STATE =
+            Pattern.compile("ottla\\.(tier\\.claimed|auto\\.min\\.insync\\.enable|schemas\\.deleted\\.epoch"
+                    + "|balance\\.(cordoned|throttled|leader\\.surplus|settled\\.brokers|drained\\.\\d+)"
+                    + "|mirror\\.[^.]+\\.(topics|groups|acls|throttle|cluster\\.id))");
 
     /** The defaults of topics by which a controller decides. It follows no other own key, except those of TLS. */
     private static final Set<String> OF_CONTROLLER = Set.of("min.insync.replicas", "unclean.leader.election.enable");

@@ -7,7 +7,9 @@ import io.ottla.broker.observe.web.KnownHosts;
 import io.ottla.broker.security.sasl.SaslSettingsReader;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.RackRanges;
+import io.ottla.controller.decide.ExpectedBrokers;
 import io.ottla.controller.driver.MetadataCheck;
+import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.raft.RaftTimeouts;
 import io.ottla.plugin.PluginThreads;
 import io.ottla.storage.budget.StateBudget;
@@ -86,6 +88,8 @@ final class OttlaKeys {
             SafeDefaults.KEY,
             JOURNAL_MAX_BYTES,
             SHARDS,
+            ExpectedBrokers.KEY,
+            AutoMinInSync.KEY,
             RackRanges.KEY,
             PROVISION_TOPICS,
             PROVISION_FILES,

@@ -29,6 +29,14 @@ public final class SafeDefaults {
         // Records on disk
 
         // Replicas
+        new Row(
+                "ottla.auto.replicas.enable",
+                "true",
+                "Without default.replication.factor, a new topic gets a replica for each broker, up to three"),
+        new Row(
+                "ottla.auto.min.insync.enable",
+                "true",
+                "Where min.insync.replicas is not set, a topic with three replicas or more needs two of them for acks=all"),
 
         // Retention and offsets
 

@@ -10,6 +10,7 @@ import io.ottla.broker.observe.console.oidc.OidcSettings;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.broker.transaction.GuardSettings;
 import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.decide.ExpectedBrokers;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -104,6 +105,12 @@ public record Settings(
     /** The changes that users may make in the console. */
     public Writes consoleWrites() {
         return OttlaKeys.consoleWrites(configs.given());
+    }
+
+    /** True if a topic that is created without a count gets a replica for each broker, up to three. */
+    public boolean replicasFollowBrokers() {
+        return OttlaKeys.flag(configs.given(), ExpectedBrokers.KEY, false)
+                && !configs.given().containsKey("default.replication.factor");
     }
 
     /** True if this broker adds topics or users at its start. */

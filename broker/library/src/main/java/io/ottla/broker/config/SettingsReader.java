@@ -14,6 +14,8 @@ import io.ottla.controller.configdef.ConfigKey;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.configdef.GroupDefaultsCheck;
 import io.ottla.controller.configdef.InvalidConfigException;
+import io.ottla.controller.decide.ExpectedBrokers;
+import io.ottla.controller.image.AutoMinInSync;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -194,6 +196,8 @@ final class SettingsReader {
             TestListener.check(given, node, network);
         }
         BrokerSettings broker = BrokerSettings.of(values, given);
+        OttlaKeys.flag(given, ExpectedBrokers.KEY, false);
+        OttlaKeys.flag(given, AutoMinInSync.KEY, false);
         HostNames.further(given);
         OttlaKeys.compressionCheck(given);
         OttlaKeys.scrubIntervalMs(given);

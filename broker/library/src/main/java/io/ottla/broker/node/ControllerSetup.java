@@ -17,6 +17,7 @@ import io.ottla.controller.image.ListenerEndpoint;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.dirs.LogDirs;
 import java.util.List;
+import java.util.OptionalInt;
 
 /** Turns a node's settings into those of its controller. */
 final class ControllerSetup {
@@ -54,8 +55,11 @@ final class ControllerSetup {
     static DecisionRules rules(Settings settings, StateBudget budget) {
         return new DecisionRules(
                 settings.node().nodeId(),
+                settings.node().isBroker(),
                 settings.broker().defaultPartitions(),
-                settings.broker().defaultReplicationFactor(),
+                settings.replicasFollowBrokers()
+                        ? OptionalInt.empty()
+                        : OptionalInt.of(settings.broker().defaultReplicationFactor()),
                 new KnownConfigRules(settings.configs()),
                 FeaturePolicy.CURRENT,
                 DelegationTokenKeys.rules(settings.configs()),

@@ -30,6 +30,7 @@ import io.ottla.broker.schemas.TopicRules;
 import io.ottla.controller.Controller;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.decide.CreateTopics.NewTopic;
+import io.ottla.controller.decide.ExpectedBrokers;
 import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.wire.api.VersionRange;
 import java.util.ArrayList;
@@ -140,13 +141,12 @@ final class Handlers {
 
     /** The default for replicas counts too, since brokers that are no voters may not all have registered yet. */
     static int brokersForSchemas(Settings settings, Controller controller) {
-        return Math.max(
-                settings.configs().values().intValue("default.replication.factor"), brokers(settings, controller));
+        return Math.max(settings.configs().values().intValue("default.replication.factor"), brokers(controller));
     }
 
     static CoordinatorTopics coordinatorTopics(Settings settings, Controller controller, BrokerCommands commands) {
         TopicCreator creator = commands::createTopics;
-        IntSupplier brokers = () -> brokers(settings, controller);
+        IntSupplier brokers = () -> brokers(controller);
         GroupCoordinatorSettings groups = settings.groups();
         return new CoordinatorTopics(
                 InternalTopicCreation.ofOffsets(
@@ -159,19 +159,11 @@ final class Handlers {
                 InternalTopicCreation.ofShareStates(creator, ShareCoordinatorSettings.of(settings.configs()), brokers));
     }
 
-    /**
-     * The number of brokers in the cluster. By default, it limits the replicas of a new internal topic. While the first
-     * nodes of a cluster start, not all brokers are registered yet. If this node is both broker and controller, the
-     * other voters are assumed to be brokers too, so they count as well. Cordoned brokers take no replicas, and do not.
-     */
-    private static int brokers(Settings settings, Controller controller) {
-        var registered = controller.image().nodes().allBrokers();
-        int voters =
-                settings.node().isController() ? controller.quorum().voters().size() : 0;
-        long cordoned = registered.stream()
-                .filter(broker -> !broker.hasUncordonedDirectory())
-                .count();
-        return Math.max(registered.size(), voters) - (int) cordoned;
+    /** The number of brokers in the cluster, up to three. By default, a new internal topic gets as many replicas. */
+    private static int brokers(Controller controller) {
+        List<Integer> voters =
+                controller.quorum().voters().stream().map(voter -> voter.id()).toList();
+        return ExpectedBrokers.replicas(controller.image().nodes(), voters);
     }
 
     /** The reason why the broker could not use the keys and certificates of a changed configuration. */

@@ -275,7 +275,7 @@ final class QuorumEndpoint implements AutoCloseable {
                 incarnationId,
                 false,
                 listeners,
-                TreePMap.from(FeaturePolicy.CURRENT.supported()),
+                TreePMap.from(FeaturePolicy.CURRENT.ofController(settings.node().isBroker())),
                 settings.node().isBroker() ? Optional.empty() : settings.node().rack());
         controller.addListener(new ControllerRegistrar(link, registration));
         if (ports.isPresent()) {

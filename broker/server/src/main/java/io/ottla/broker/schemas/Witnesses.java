@@ -33,7 +33,8 @@ record Witnesses(List<Integer> ids, int needed) {
                 : partition.replicas().toList();
         int copies = partition == null
                 ? TopicRules.minInSync(TopicRules.replicas(brokers.getAsInt()))
-                : Math.min(ids.size(), view.settingsOf(SchemaTopic.NAME).minInSyncReplicas());
+                : Math.min(
+                        ids.size(), view.settingsOf(SchemaTopic.NAME, partition).minInSyncReplicas());
         // With one copy, the rule would need all witnesses. The registry must outlast the end of some.
         long fenced = ids.stream()
                 .map(nodes::broker)

@@ -118,8 +118,8 @@ public final class DecidingController implements Controller {
         }
         DecisionRules rules = new DecisionRules(
                 1, 1, (short) 1, new KnownConfigRules(file), FeaturePolicy.CURRENT, DelegationTokenKeys.rules(file));
-        DecisionInput input =
-                new DecisionInput(image(), 0, 0, VoterFacts.DYNAMIC, random, sessions(), rules, Policy.NONE);
+        DecisionInput input = new DecisionInput(
+                image(), 0, 0, new VoterFacts((short) 1, List.of(), List.of()), random, sessions(), rules, Policy.NONE);
         switch (command.decide(input)) {
             case Decision.Accepted<R> accepted -> {
                 accepted.records().forEach(record -> apply(record.message()));

@@ -35,7 +35,7 @@ record Ballots(DecisionInput input, PartitionUpdates updates) {
                 .max()
                 .orElse(input.nowMs());
         int minIsr = Math.min(
-                updates.minIsr(image.topics().topic(id.topicId())),
+                updates.minIsr(image.topics().topic(id.topicId()), id.partition()),
                 partition.replicas().size());
         return Optional.of(new Ballot(partition, minIsr, logs, missing, Math.max(0, input.nowMs() - lastMs)));
     }

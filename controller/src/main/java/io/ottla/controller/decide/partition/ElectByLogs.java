@@ -63,7 +63,8 @@ public record ElectByLogs(List<PartitionId> partitions) implements Command<List<
                 .flatMap(replica -> input.sessions().logs().of(id, replica, input.image()).stream())
                 .map(entry -> entry.report().log())
                 .toList();
-        int minIsr = Math.min(updates.minIsr(topic), partition.replicas().size());
+        int minIsr = Math.min(
+                updates.minIsr(topic, id.partition()), partition.replicas().size());
         Optional<Elected> successor = new DamagedLeader(partition, minIsr, logs).successor();
         if (successor.isPresent()) {
             updates.install(topic, id.partition(), successor.get());

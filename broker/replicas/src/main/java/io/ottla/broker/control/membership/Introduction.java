@@ -3,6 +3,7 @@ package io.ottla.broker.control.membership;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.DefaultsFeature;
 import io.ottla.controller.decide.RegisterBroker;
+import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.FeatureRange;
 import io.ottla.controller.image.ListenerEndpoint;
@@ -43,7 +44,8 @@ public record Introduction(
 
     /** The same facts, and the defaults for topics in the broker's file. */
     public Introduction withDefaultsOf(BrokerConfigs file) {
-        return with(DefaultsFeature.nameFor(file));
+        Introduction told = with(DefaultsFeature.nameFor(file));
+        return AutoMinInSync.isWanted(file.given()) ? told.with(AutoMinInSync.FEATURE) : told;
     }
 
     /** The same facts, and that file names ignore case. */

@@ -50,7 +50,7 @@ final class Successors {
         boolean coversAll = !sound.isEmpty();
         for (ClusterView.Hosted each : view.hosted()) {
             int others = each.partition().isr().filter(sound::contains).size();
-            int wanted = view.settingsOf(each.topic().name()).minInSyncReplicas();
+            int wanted = view.settingsOf(each.topic().name(), each.partition()).minInSyncReplicas();
             coversSome |= others > 0;
             coversAll &= others >= Math.min(wanted, each.partition().replicas().size());
         }

@@ -116,6 +116,7 @@ public final class LogsImageListener {
         }
         if ((after.isStopping() && !before.isStopping())
                 || views.isReplaced() != wasReplaced
+                || after.isMinInSyncAuto() != before.isMinInSyncAuto()
                 || !after.defaults().replaced().equals(before.defaults().replaced())) {
             // This also concerns replicas whose partitions are not part of the change.
             worker.execute(() -> configureAll(after));
@@ -262,7 +263,7 @@ public final class LogsImageListener {
             ClusterView newest = views.current();
             PartitionRegistration partition = newest.image().topics().partition(topicId, name.partition());
             if (partition != null) {
-                TopicSettings settings = newest.settingsOf(name.topic());
+                TopicSettings settings = newest.settingsOf(name.topic(), partition);
                 Leadership leadership =
                         leaving.containsKey(name) ? views.leaderless(partition) : views.leadershipOf(partition);
                 table.lifecycle().lead(name, topicId, settings, leadership, turn);

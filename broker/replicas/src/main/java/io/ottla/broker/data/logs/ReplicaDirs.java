@@ -89,7 +89,8 @@ final class ReplicaDirs {
         if (!view.hosts(partition) || !(isRepeated || partition.leader() == view.nodeId())) {
             return List.of();
         }
-        int minInSync = view.settingsOf(view.nameOf(replica.topicId())).minInSyncReplicas();
+        int minInSync =
+                view.settingsOf(view.nameOf(replica.topicId()), partition).minInSyncReplicas();
         return partition.isr().without(view.nodeId()).size() >= minInSync
                 ? stepAside(replica, Assignment.ANY_EPOCH)
                 : List.of();

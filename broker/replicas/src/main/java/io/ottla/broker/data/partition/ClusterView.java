@@ -4,6 +4,7 @@ import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.SharedDefaults;
 import io.ottla.controller.decide.StateTopics;
 import io.ottla.controller.decide.TopicNames;
+import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
@@ -30,6 +31,7 @@ import org.pcollections.PMap;
  * @param incarnationId a random id for this start of the broker
  * @param fileConfigs this broker's configuration file, without the dynamic configurations in the image
  * @param defaults this broker's defaults for topics, compared with those of the other brokers
+ * @param isMinInSyncAuto {@link AutoMinInSync#isOn} for the image
  * @param ofTopics the settings of topics with configurations of their own
  * @param byDefault the settings of all other topics
  * @param producers the settings for the state of producers
@@ -40,6 +42,7 @@ public record ClusterView(
         BrokerConfigs fileConfigs,
         ClusterImage image,
         SharedDefaults defaults,
+        boolean isMinInSyncAuto,
         PMap<String, TopicSettings> ofTopics,
         TopicSettings byDefault,
         ProducerSettings producers) {
@@ -55,6 +58,7 @@ public record ClusterView(
                 fileConfigs,
                 image,
                 SharedDefaults.SAME,
+                AutoMinInSync.isOn(image),
                 ofInternalTopics(image, fileConfigs, SharedDefaults.SAME),
                 TopicSettings.of(fileConfigs.topicValues(Map.of())),
                 with(producers, fileConfigs));
@@ -67,9 +71,11 @@ public record ClusterView(
     /** The view that follows this one after a change of the image. */
     public ClusterView follow(ClusterImage changed, ImageDelta delta) {
         BrokerConfigs configs = configs(changed);
-        SharedDefaults shared =
-                mayChangeDefaults(changed, delta) ? SharedDefaults.of(nodeId, configs, changed) : defaults;
-        if (brokerChanges(delta) || !shared.equals(defaults)) {
+        boolean mayChange = mayChangeDefaults(changed, delta);
+        SharedDefaults shared = mayChange ? SharedDefaults.of(nodeId, configs, changed) : defaults;
+        if (brokerChanges(delta)
+                || !shared.equals(defaults)
+                || (mayChange && AutoMinInSync.isOn(changed) != isMinInSyncAuto)) {
             return recomputed(changed, configs, shared);
         }
         PMap<String, TopicSettings> settings = ofTopics;
@@ -78,7 +84,8 @@ public record ClusterView(
                 settings = with(settings, resource.name(), changed, configs, defaults);
             }
         }
-        return new ClusterView(nodeId, incarnationId, fileConfigs, changed, defaults, settings, byDefault, producers);
+        return new ClusterView(
+                nodeId, incarnationId, fileConfigs, changed, defaults, isMinInSyncAuto, settings, byDefault, producers);
     }
 
     /** True if a broker has registered or was removed, or if the configuration of any broker has changed. */
@@ -122,6 +129,7 @@ public record ClusterView(
                 fileConfigs,
                 changed,
                 shared,
+                AutoMinInSync.isOn(changed),
                 settings,
                 TopicSettings.of(configs.topicValues(shared.replaced())),
                 with(producers, configs));
@@ -255,6 +263,15 @@ public record ClusterView(
         return !settings.isTiered() || (Boolean) fileConfigs.get("remote.log.storage.system.enable");
     }
 
+    /** The settings of one partition. Its {@code min.insync.replicas} may follow its replicas. */
+    public TopicSettings settingsOf(String topic, PartitionRegistration partition) {
+        TopicSettings settings = settingsOf(topic);
+        return isMinInSyncAuto && AutoMinInSync.raises(image.configs().ofTopic(topic), partition)
+                ? settings.withMinInSyncReplicas(AutoMinInSync.RAISED)
+                : settings;
+    }
+
+    /** The settings that all partitions of a topic share. For {@code min.insync.replicas}, name the partition. */
     public TopicSettings settingsOf(String topic) {
         return ofTopics.getOrDefault(topic, byDefault);
     }

@@ -129,7 +129,7 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
         if (registration == null) {
             return Optional.empty();
         }
-        TopicSettings settings = view.settingsOf(name.topic());
+        TopicSettings settings = view.settingsOf(name.topic(), registration);
         Leadership leadership = leadershipOf(registration);
         return Optional.of(new OpenedLog(log, topicId, settings, leadership, highWatermark));
     }

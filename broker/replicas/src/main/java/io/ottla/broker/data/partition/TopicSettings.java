@@ -73,6 +73,11 @@ public record TopicSettings(
         return values.text(OttlaConfigKeys.MIRROR_SOURCE).isEmpty() ? Optional.empty() : TopicMirror.of(values);
     }
 
+    TopicSettings withMinInSyncReplicas(int replicas) {
+        return new TopicSettings(
+                log, batches, replicas, acceptsLoss, isProtected, deliveryDelayMs, throttledLeaders, schemas, mirror);
+    }
+
     /** True for a mirror before its promotion. */
     public boolean isReadOnly() {
         return mirror.isPresent() && !mirror.get().isPromoted();

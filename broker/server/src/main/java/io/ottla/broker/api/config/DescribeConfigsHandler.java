@@ -13,8 +13,10 @@ import io.ottla.controller.configdef.ConfigDescriptions;
 import io.ottla.controller.configdef.ConfigSource;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.TopicNames;
+import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.controller.image.TopicImage;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.DescribeConfigsRequest;
@@ -120,6 +122,12 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest,
         return Optional.of(allFailed(request, error));
     }
 
+    private static List<ConfigDescription> ofTopic(
+            TopicImage topic, ClusterImage image, ConfigDescriptions descriptions) {
+        List<ConfigDescription> configs = descriptions.ofTopic(image.configs().ofTopic(topic.name()));
+        return AutoMinInSync.raisesAll(image, topic) ? ConfigDescriptions.withRaisedMinInSync(configs) : configs;
+    }
+
     private DescribeConfigsResult describe(
             DescribeConfigsRequest request,
             DescribeConfigsResource resource,
@@ -137,7 +145,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest,
                         : described(
                                 request,
                                 resource,
-                                descriptions.ofTopic(image.configs().ofTopic(name)),
+                                ofTopic(image.topics().topic(name), image, descriptions),
                                 ConfigDefinitions.topic()::documentation);
             }
             case BROKER -> describeBroker(request, resource, descriptions);

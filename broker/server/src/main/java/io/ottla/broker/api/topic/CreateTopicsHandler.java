@@ -11,12 +11,14 @@ import io.ottla.controller.Controller;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.configdef.ConfigDescription;
 import io.ottla.controller.configdef.ConfigDescriptions;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.CreateTopics.Assignment;
 import io.ottla.controller.decide.CreateTopics.NewTopic;
 import io.ottla.controller.decide.Mutation;
+import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.CreateTopicsRequest;
@@ -155,21 +157,32 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
     private CreateTopicsResponse response(List<CreatableTopicResult> refused, List<CreateTopics.Outcome> outcomes) {
         List<CreatableTopicResult> results = new ArrayList<>(refused);
         // A request may create thousands of topics. Topics with equal configurations share one description.
-        Map<Map<String, String>, List<CreatableTopicConfigs>> described = new HashMap<>();
+        Map<Shape, List<CreatableTopicConfigs>> described = new HashMap<>();
         for (CreateTopics.Outcome outcome : outcomes) {
             results.add(
                     switch (outcome) {
                         case CreateTopics.Created created ->
-                            created(created).configs(described.computeIfAbsent(created.configs(), this::described));
+                            created(created).configs(described.computeIfAbsent(shapeOf(created), this::described));
                         case CreateTopics.Failed failure -> failed(failure.name(), failure.error());
                     });
         }
         return new CreateTopicsResponse().topics(results);
     }
 
-    private List<CreatableTopicConfigs> described(Map<String, String> topicConfigs) {
-        return new ConfigDescriptions(configs.get())
-                .ofNewTopic(topicConfigs).stream()
+    /** All that the description of a new topic depends on. */
+    private record Shape(Map<String, String> configs, boolean hasRaisedMinInSync) {}
+
+    private Shape shapeOf(CreateTopics.Created topic) {
+        return new Shape(
+                topic.configs(),
+                AutoMinInSync.raises(topic.configs(), topic.replicationFactor())
+                        && AutoMinInSync.isOn(controller.image()));
+    }
+
+    private List<CreatableTopicConfigs> described(Shape topic) {
+        List<ConfigDescription> all = new ConfigDescriptions(configs.get()).ofNewTopic(topic.configs());
+        return (topic.hasRaisedMinInSync() ? ConfigDescriptions.withRaisedMinInSync(all) : all)
+                .stream()
                         .map(config -> new CreatableTopicConfigs()
                                 .name(config.name())
                                 .value(config.value())

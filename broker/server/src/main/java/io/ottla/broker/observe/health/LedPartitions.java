@@ -29,7 +29,7 @@ record LedPartitions(
         for (ClusterView.Hosted each : hosted) {
             PartitionRegistration partition = each.partition();
             if (partition.leader() == view.nodeId()) {
-                int wanted = view.settingsOf(each.topic().name()).minInSyncReplicas();
+                int wanted = view.settingsOf(each.topic().name(), partition).minInSyncReplicas();
                 int inSync = partition.isr().size();
                 int least = Math.min(wanted, partition.replicas().size());
                 led++;

@@ -52,7 +52,7 @@ final class PartitionBeans implements PartitionWatcher {
                 return Optional.empty();
             }
             int all = known.replicas().size();
-            int minInSync = Math.min(all, view.settingsOf(name.topic()).minInSyncReplicas());
+            int minInSync = Math.min(all, view.settingsOf(name.topic(), known).minInSyncReplicas());
             return Optional.of(
                     new Led(all - known.addingReplicas().size(), known.isr().size(), minInSync));
         }

@@ -32,6 +32,9 @@ import java.util.stream.IntStream;
  * @param more returns further lines for the settings of a node
  */
 record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFunction<String> more) {
+    /** Leaves {@code min.insync.replicas} to the default. */
+    static final int NOT_SET = 0;
+
     static final int VOTERS = 3;
     static final String CLUSTER_ID = new Uuid(7, 7).toString();
     static final String HOST = "host";
@@ -133,7 +136,7 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
                                 + voters(voter -> quorumAddress(voter).toString()),
                 "log.dirs=" + logDirs().stream().map(Path::toString).collect(Collectors.joining(",")),
                 "metadata.log.dir=" + metadataDir(),
-                "min.insync.replicas=" + minInSync,
+                minInSync == NOT_SET ? "" : "min.insync.replicas=" + minInSync,
                 "log.flush.interval.messages=" + (has(Trait.FLUSHES) ? 1 : Long.MAX_VALUE),
                 // Only a clock that is a year ahead reaches this.
                 "log.retention.ms=" + HostClock.YEAR_MS / 2,
