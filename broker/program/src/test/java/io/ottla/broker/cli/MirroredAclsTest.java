@@ -2,6 +2,7 @@ package io.ottla.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Await;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -58,6 +59,31 @@ class MirroredAclsTest {
                             .values()
                             .get())
                     .containsExactly(denial);
+        }
+    }
+
+    @Test
+    void thePromotionOfTheLastMirrorEndsTheCopyingOfAcls() throws Exception {
+        var grant = new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "*", PatternType.LITERAL),
+                new AccessControlEntry("User:eve", "*", AclOperation.READ, AclPermissionType.ALLOW));
+        try (MirrorSites sites = new MirrorSites(GUARDED, Map.of(), GUARDED)) {
+            sites.source.create("salaries", Map.of());
+            sites.succeed("start", "old", "--topics", "salaries", "--acls");
+            sites.succeed("promote", "old", "--topic", "salaries", "--now");
+
+            sites.source.admin.createAcls(List.of(grant)).all().get();
+            sites.source.send("salaries", "forgotten");
+            // Another choice begins a round that copies ACLs.
+            sites.succeed("start", "old", "--topics", "salaries|wages", "--acls");
+            Await.until(() -> sites.succeed("status").contains("the source has 1 more record"));
+
+            assertThat(sites.mirror
+                            .admin
+                            .describeAcls(AclBindingFilter.ANY)
+                            .values()
+                            .get())
+                    .isEmpty();
         }
     }
 }

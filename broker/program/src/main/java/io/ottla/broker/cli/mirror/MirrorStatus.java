@@ -80,11 +80,15 @@ public final class MirrorStatus {
                 lines.add("Source " + source + ": no topics. 'ottla mirror start " + source + "' chooses them.");
                 return;
             }
+            boolean isCopying = topics.isEmpty()
+                    || topics.stream().anyMatch(topic -> !topic.mirror().isPromoted());
             lines.add("Source " + source + ": " + Words.some(topics.size(), "topic")
                     + patternOf(source)
                             .map(pattern -> ", and new ones that match '" + pattern + "'")
                             .orElse("") + "."
-                    + keeper.map(MirrorStatus::ageOfOffsets).orElse(""));
+                    + keeper.filter(any -> isCopying)
+                            .map(MirrorStatus::ageOfOffsets)
+                            .orElse(""));
             lines.addAll(
                     table(source, topics, keeper.map(KeeperReport::leftRecords).orElse(Map.of())));
             keeper.map(MirrorStatus::problems).orElse(List.of()).forEach(problem -> lines.add("  " + problem));

@@ -162,7 +162,7 @@ public final class Promotion {
         }
         if (!lastRound.activeGroups().isEmpty()) {
             say.accept("These groups still have members at the source: " + Names.shown(lastRound.activeGroups())
-                    + ". Their offsets are copied until they have members here.");
+                    + ". Stop them there. Their later commits are not copied, so they get those records again here.");
         }
         tellEnd();
     }

@@ -107,6 +107,21 @@ class MirrorOffsetsTest {
         assertThat(copiedOffset()).isEqualTo(1);
     }
 
+    @Test
+    void aSourceThatReturnsWithOtherRecordsMovesNoGroupAfterAFailover() {
+        sites.promote(false).result();
+
+        replaceRecords(6);
+        assertThat(copiedOffset()).isEqualTo(1);
+
+        sites.mirror.host(1).kill();
+        sites.mirror.host(1).start();
+        source.run(TWO_ROUNDS_MS);
+        commit(5);
+        source.run(TWO_ROUNDS_MS);
+        assertThat(copiedOffset()).isEqualTo(1);
+    }
+
     /** Broker 1 of the mirror copies the offsets, and another one the records. */
     @Test
     void aSourceThatTheLeaderHasNotComparedMovesNoGroup() {

@@ -24,10 +24,11 @@ import java.util.stream.Collectors;
 final class AclCopies {
     private AclCopies() {}
 
-    /** Copies the ACLs that the present mirrors lack, if the user has chosen that. */
+    /** Copies the ACLs that the present mirrors lack, if the user has chosen that. Ends with the last promotion. */
     static void refresh(Round round) {
-        if (areChosen(round)) {
-            tryCopy(round, round.followedTopics());
+        List<String> followed = round.followedTopics();
+        if (areChosen(round) && !followed.isEmpty()) {
+            tryCopy(round, followed);
         }
     }
 

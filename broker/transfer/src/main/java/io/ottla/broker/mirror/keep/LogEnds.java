@@ -18,7 +18,7 @@ record LogEnds(Round round) {
 
     /**
      * Returns the end of the copied records in each partition whose source still has them, as far as the leaders know.
-     * Notes the topics that differ from their sources.
+     * Leaves out the promoted topics. Notes the topics that differ from their sources.
      */
     Map<TopicPartition, Long> compare() {
         Map<TopicPartition, Long> own = ownEnds();
@@ -33,7 +33,7 @@ record LogEnds(Round round) {
                         && theirs.containsKey(name)
                         && (mirror.isPromoted() || checked.contains(name));
                 long left = areKnown ? theirs.get(name) - own.get(name) : -1;
-                if (left >= 0) {
+                if (left >= 0 && !mirror.isPromoted()) {
                     shared.put(name, own.get(name));
                 }
                 if (!mirror.isPromoted() && left != 0) {

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 /**
  * Gives groups the offsets that they have at the source, without the source's leader epochs. An offset never passes the
  * copied records, and falls only if it is still the copied one. A group with members here is left alone. For one thread.
+ *
+ * <p>A promoted topic gets no offsets. Nothing compares its log with the source's any more, so the source's offsets may
+ * count other records.
  */
 final class OffsetCopies {
     /** Unchanged offsets are committed again this often, so that they expire no sooner than at the source. */
@@ -84,7 +87,6 @@ final class OffsetCopies {
     private static void noteSkipped(
             SourceGroups.Group group, List<GroupOffsets.Offset> offsets, Map<ReplicaId, Copied> known, Round round) {
         long skipped = offsets.stream()
-                .filter(offset -> !isPromoted(offset, round))
                 .mapToLong(offset -> known.get(idOf(offset)).skipped())
                 .sum();
         if (skipped > 0) {
@@ -104,10 +106,10 @@ final class OffsetCopies {
 
     /** The beginning of a promotion also renews an offset, since its group may have been deleted or set back here. */
     private static boolean isDue(GroupOffsets.Offset offset, Copied last, boolean renews, Round round) {
-        TopicMirror mirror = mirrorOf(offset, round);
         return last == null
                 || last.next() != offset.next()
-                || (!mirror.isPromoted() && (renews || last.state() != mirror.state()));
+                || renews
+                || last.state() != mirrorOf(offset, round).state();
     }
 
     private static ReplicaId idOf(GroupOffsets.Offset offset) {
@@ -116,10 +118,6 @@ final class OffsetCopies {
 
     private static TopicMirror mirrorOf(GroupOffsets.Offset offset, Round round) {
         return round.mirrors.get(offset.partition().topic());
-    }
-
-    private static boolean isPromoted(GroupOffsets.Offset offset, Round round) {
-        return mirrorOf(offset, round).isPromoted();
     }
 
     /** The source's offsets then count other records, and would skip those that only the mirror has. */
@@ -138,7 +136,7 @@ final class OffsetCopies {
     private boolean store(
             SourceGroups.Group group, List<GroupOffsets.Offset> due, Map<ReplicaId, Copied> known, Round round)
             throws IOException {
-        TargetWriter.OffsetRule rule = (offset, own) -> replaces(offset, own, known.get(idOf(offset)), group, round);
+        TargetWriter.OffsetRule rule = (offset, own) -> replaces(offset, own, known.get(idOf(offset)), group);
         TargetWriter.Outcome outcome = round.writer().storeOffsets(group.id(), group.isShare(), due, rule);
         if (outcome instanceof TargetWriter.HasMembers busy) {
             noteMembers(group, busy, round);
@@ -158,29 +156,17 @@ final class OffsetCopies {
      * @param next the group's offset here, or -1
      * @param last null if this broker has not dealt with the partition yet
      */
-    private static boolean replaces(
-            GroupOffsets.Offset offset, long next, Copied last, SourceGroups.Group group, Round round) {
-        if (next < 0) {
-            return true;
-        }
-        // After the promotion, an operator may have set the group back. Only a new commit at the source overrides that.
-        boolean isNews = !isPromoted(offset, round) || last != null;
-        boolean isSetBack = last != null && next == last.next() && offset.next() < next && !isPromoted(offset, round);
+    private static boolean replaces(GroupOffsets.Offset offset, long next, Copied last, SourceGroups.Group group) {
+        boolean isSetBack = last != null && next == last.next() && offset.next() < next;
         // A share group would forget which later records are done.
-        return isSetBack || (isNews && (offset.next() > next || (offset.next() == next && !group.isShare())));
+        return isSetBack || offset.next() > next || (offset.next() == next && !group.isShare());
     }
 
     /** With an older offset, the group gets records again. Without any, it may skip them. */
     private static void noteMembers(SourceGroups.Group group, TargetWriter.HasMembers busy, Round round) {
-        List<GroupOffsets.Offset> open = busy.refused().stream()
-                .filter(offset -> !isPromoted(offset, round))
-                .toList();
-        if (open.isEmpty()) {
-            return;
-        }
         String problem = "the group " + group.id() + " has members here, so its offsets are not copied";
         round.problem(problem);
-        if (open.stream().allMatch(offset -> busy.own().get(offset.partition()) >= 0)) {
+        if (busy.refused().stream().allMatch(offset -> busy.own().get(offset.partition()) >= 0)) {
             round.findings.remark(group.topics(), problem + " any more. It may get some records again");
         } else {
             round.findings.lack(Gap.Kind.GROUP.gap(group.id(), group.topics(), problem, "Stop its members here."));

@@ -43,7 +43,7 @@ final class SourceGroups {
     /**
      * A group that the user has chosen.
      *
-     * @param rows its offsets in mirrors, also in promoted ones. Each has its topic's name, and the id that it has here
+     * @param rows its offsets in mirrors that are not promoted. Each has its topic's name, and the id that it has here
      * @param topics the mirrors that it reads, and that still follow the source
      * @param otherTopics all others in which it has offsets
      */
@@ -203,7 +203,7 @@ final class SourceGroups {
             GroupOffsets.Offset offset = row.offset();
             offset.named(names::get).filter(any -> offset.next() >= 0).ifPresent(name -> {
                 (round.follows(name.topic()) ? topics : otherTopics).add(name.topic());
-                if (round.originOf(name.topic()).isPresent()) {
+                if (round.follows(name.topic())) {
                     var own = new GroupOffsets.Offset(
                             name, round.topic(name.topic()).id(), offset.next(), offset.metadata());
                     ofMirrors.add(new GroupOffsets.Row(own, row.outcome(), row.lag(), List.of()));
