@@ -20,6 +20,8 @@ import io.ottla.wire.message.DescribeQuorumResponse;
 import io.ottla.wire.message.EnvelopeRequest;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
+import io.ottla.wire.message.ListOffsetsRequest;
+import io.ottla.wire.message.ListOffsetsResponse;
 import io.ottla.wire.message.ListTransactionsRequest;
 import io.ottla.wire.message.ListTransactionsResponse;
 import io.ottla.wire.message.OffsetFetchRequest;
@@ -155,6 +157,10 @@ public final class PrivateTags {
     /** Tells a follower that the leader's log has no records between the fetch offset and the first batch. */
     @CarriedBy(FetchResponse.PartitionData.class)
     public static final int LEADING_GAP = 15_003;
+
+    /** Lets a backup or a mirror read the records of delayed topics that are not yet due. */
+    @CarriedBy({FetchRequest.class, FetchResponse.class, ListOffsetsRequest.class, ListOffsetsResponse.class})
+    public static final int WAITING_RECORDS = 15_010;
 
     /** Asks the coordinators if they know a transaction that is open in a partition. */
     @CarriedBy({ListTransactionsRequest.class, ListTransactionsResponse.class})

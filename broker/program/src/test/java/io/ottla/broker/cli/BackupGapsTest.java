@@ -181,15 +181,4 @@ class BackupGapsTest extends TwoBackupSites {
         fresh.site.admin.alterUserScramCredentials(List.of(alice)).all().get();
         Await.until(() -> !fresh.succeed("restore", "--dry-run").contains("alice"));
     }
-
-    @Test
-    void recordsThatAreNotDueAreCounted() throws Exception {
-        old.site.create(
-                "later", Map.of("ottla.delivery.delay.ms", "3600000", "message.timestamp.type", "LogAppendTime"));
-        old.site.send("later", "a", "b", "c");
-
-        assertNamed("delayed:later", old.succeed("create"));
-        assertThat(fresh.succeed("restore", "--topic", "orders")).doesNotContain("delayed");
-        assertThat(fresh.succeed("restore")).contains("3 delayed records");
-    }
 }

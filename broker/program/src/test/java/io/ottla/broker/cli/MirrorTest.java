@@ -12,7 +12,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -185,19 +184,6 @@ class MirrorTest {
 
         assertThat(mirror.committed("split", "split")).isNull();
         sites.succeed("promote", "old", "--topic", "split", "--now");
-    }
-
-    @Test
-    void theLossOfADelayedTopicBeginsOneDelayEarlier() throws Exception {
-        source.create("late", Map.of("ottla.delivery.delay.ms", "86400000"));
-        source.send("late", "not due");
-        mirror("late");
-        Await.until(() -> sites.succeed("status").matches("(?s).*late +copying +1 +0 +\\d+\\R.*"));
-
-        String out = sites.succeed("promote", "old", "--topic", "late", "--now");
-
-        assertThat(Instant.parse(out.replaceFirst("(?s).*complete up to (\\S+Z).*", "$1")))
-                .isBefore(Instant.now().minusSeconds(86_400));
     }
 
     @Test

@@ -198,7 +198,15 @@ public final class PartitionReads {
      */
     public static Fetched fetch(BrokerCalls brokers, LedPartition source, long offset, int bytesMax)
             throws IOException {
-        FetchRequest request = fetchRequest(source, offset, bytesMax).maxWaitMs(REMOTE_WAIT_MS);
+        return fetch(brokers, source, offset, bytesMax, List.of());
+    }
+
+    /** @param fields the tagged fields of the request */
+    public static Fetched fetch(
+            BrokerCalls brokers, LedPartition source, long offset, int bytesMax, List<RawTaggedField> fields)
+            throws IOException {
+        FetchRequest request =
+                fetchRequest(source, offset, bytesMax).maxWaitMs(REMOTE_WAIT_MS).unknownTaggedFields(fields);
         long beganNanos = System.nanoTime();
         FetchResponse answer = brokers.ask(source.leader(), request, FetchResponse.class);
         if (answer.responses().isEmpty()) {

@@ -1,5 +1,6 @@
 package io.ottla.broker.backup.format;
 
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.storage.json.JsonFields;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.io.Uuid;
@@ -22,6 +23,11 @@ public record TopicFacts(
         Map<String, String> defaults) {
     public String valueOf(String key, String otherwise) {
         return settings.getOrDefault(key, defaults.getOrDefault(key, otherwise));
+    }
+
+    /** A cluster without topic ids is too old for delays, and for the tagged field that asks for waiting records. */
+    public boolean isDelayed() {
+        return !id.isZero() && !valueOf(OttlaConfigKeys.DELIVERY_DELAY_MS, "0").equals("0");
     }
 
     public boolean hasCleanupPolicy(String policy) {

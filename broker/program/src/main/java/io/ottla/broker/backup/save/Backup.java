@@ -162,6 +162,12 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order, Mirror
         }
         Draft draft = new Draft(run, store, base, topics, access, stock);
         forbidden.forEach(draft::lack);
+        for (Gap gap : stock.gaps()) {
+            if (gap.is(Gap.Kind.DELAYED) && !gap.isAmong(order.selection().accepted())) {
+                draft.lack(gap.subject());
+                job().problem(gap.sentence());
+            }
+        }
         draft.addGaps(new MirrorCheck(
                         brokers,
                         delays,

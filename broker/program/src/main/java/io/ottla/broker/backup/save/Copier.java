@@ -9,6 +9,7 @@ import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.peer.client.WaitingRecords;
 import io.ottla.broker.transfer.Leaders;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
@@ -157,7 +158,10 @@ final class Copier {
                 led.stream().filter(task -> task.step() == step).toList())) {
             Map<TopicPartition, Integer> epochs = new LinkedHashMap<>();
             some.forEach(task -> epochs.put(task.name, task.leader().epoch()));
-            ApiMessage request = PartitionReads.request(epochs, timestamp);
+            var request = PartitionReads.request(epochs, timestamp);
+            if (some.stream().anyMatch(task -> task.topic.isDelayed())) {
+                WaitingRecords.addTo(request);
+            }
             var first = askLeader(led, request, ListOffsetsResponse.class).map(PartitionReads::offsetsIn);
             var second = first.flatMap(any -> askLeader(led, request, ListOffsetsResponse.class))
                     .map(PartitionReads::offsetsIn);

@@ -1,5 +1,7 @@
 package io.ottla.broker.backup.save;
 
+import io.ottla.broker.backup.format.TopicFacts;
+import io.ottla.broker.peer.client.WaitingRecords;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.RecordBatch;
@@ -14,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One Fetch for several tasks, without a session. It reads uncommitted transactions too. */
+/** One Fetch for several tasks, without a session. It also reads open transactions, and records that are not yet due. */
 record SharedFetch(List<LogTask> tasks) {
     /** The successful answer for one task. */
     record Part(LogTask task, FetchResponse.PartitionData data) {
@@ -53,6 +55,12 @@ record SharedFetch(List<LogTask> tasks) {
                 .maxBytes(bytesMax)
                 .maxWaitMs(waitMs)
                 .sessionEpoch(-1)
+                .unknownTaggedFields(WaitingRecords.ofFetch(tasks.stream()
+                        .map(task -> task.topic)
+                        .filter(TopicFacts::isDelayed)
+                        .map(TopicFacts::id)
+                        .distinct()
+                        .toList()))
                 .topics(List.copyOf(topics.values()));
     }
 

@@ -19,6 +19,7 @@ import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.ScramCredentials;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.peer.client.WaitingRecords;
 import io.ottla.broker.text.ShellWord;
 import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.broker.transfer.stock.GapLines;
@@ -27,7 +28,6 @@ import io.ottla.broker.transfer.stock.NeededTopics;
 import io.ottla.broker.transfer.stock.PatternParts;
 import io.ottla.broker.transfer.stock.ReadingGroup;
 import io.ottla.controller.access.Acl;
-import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -90,7 +90,7 @@ final class SourceStock {
 
     /** True for a gap that no option and no right can close. */
     private static boolean isUnavoidable(Gap gap) {
-        return gap.is(Gap.Kind.PASSWORDS) || gap.is(Gap.Kind.DELAYED);
+        return gap.is(Gap.Kind.PASSWORDS);
     }
 
     /** @param base the state from which the run goes on */
@@ -233,33 +233,33 @@ final class SourceStock {
         }
     }
 
+    /** Finds the waiting records that a leader hides, since the user lacks a right or the broker is too old. */
     private void findDelayed() throws IOException {
-        for (TopicFacts topic : saved) {
-            boolean delays =
-                    !topic.valueOf(OttlaConfigKeys.DELIVERY_DELAY_MS, "0").equals("0");
-            long count = delays ? notDueIn(topic.name()) : 0;
+        gaps.removeIf(gap -> gap.is(Gap.Kind.DELAYED));
+        for (TopicFacts topic : saved.stream().filter(TopicFacts::isDelayed).toList()) {
+            long count = 0;
+            String advice = "";
+            for (var led : LedPartition.byLeader(
+                            LedPartition.allOf(Topics.one(brokers, topic.name()).value()))
+                    .entrySet()) {
+                WaitingRecords.Grant grant = WaitingRecords.grantAt(brokers, led.getKey());
+                if (grant != WaitingRecords.Grant.GIVEN) {
+                    var request =
+                            PartitionReads.request(led.getValue(), PartitionReads.ANY_EPOCH, PartitionReads.LATEST);
+                    count -= sumOfOffsets(led.getKey(), request);
+                    count += sumOfOffsets(led.getKey(), request.replicaId(DEBUGGING_REPLICA));
+                    advice = grant.advice("the user");
+                }
+            }
             if (count > 0) {
-                gaps.removeIf(gap -> gap.is(Gap.Kind.DELAYED) && gap.subject().equals(topic.name()));
                 gaps.add(Gap.Kind.DELAYED.gap(
                         topic.name(),
                         List.of(topic.name()),
                         "the point lacks up to " + Words.some(count, "delayed record") + " of " + topic.name()
                                 + ", not yet due at its time",
-                        ""));
+                        advice));
             }
         }
-    }
-
-    private long notDueIn(String topic) throws IOException {
-        long count = 0;
-        for (var led : LedPartition.byLeader(
-                        LedPartition.allOf(Topics.one(brokers, topic).value()))
-                .entrySet()) {
-            var request = PartitionReads.request(led.getValue(), PartitionReads.ANY_EPOCH, PartitionReads.LATEST);
-            count -= sumOfOffsets(led.getKey(), request);
-            count += sumOfOffsets(led.getKey(), request.replicaId(DEBUGGING_REPLICA));
-        }
-        return count;
     }
 
     private long sumOfOffsets(int leader, ListOffsetsRequest request) throws IOException {

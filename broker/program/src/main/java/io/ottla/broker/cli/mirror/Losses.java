@@ -18,13 +18,13 @@ final class Losses {
     private Losses() {}
 
     static List<String> of(List<MirrorCluster.Topic> topics, Survey survey, String source, long nowMs) {
-        Map<String, List<PartitionReport>> reports = survey.partitions().values().stream()
+        var byPartition = survey.partitions();
+        Map<String, List<PartitionReport>> reports = byPartition.values().stream()
                 .collect(Collectors.groupingBy(one -> one.partition().topic()));
         List<String> lines = new ArrayList<>();
         for (MirrorCluster.Topic topic : topics) {
             List<PartitionReport> own = reports.getOrDefault(topic.name(), List.of());
-            // The source hides the records of a delayed topic until they are due.
-            lines.add(topic.name() + ": " + of(own, topic.partitions(), nowMs - topic.delayMs()));
+            lines.add(topic.name() + ": " + of(own, topic.partitions(), nowMs - topic.hiddenMs(byPartition)));
         }
         lines.add(
                 MirrorStatus.ageOfOffsets(survey.keeper(source).orElse(KeeperReport.BEFORE_FIRST_ROUND))

@@ -1,6 +1,7 @@
 package io.ottla.broker.cli.mirror;
 
 import io.ottla.broker.mirror.report.MirrorField;
+import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.broker.mirror.report.SourceReport;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
@@ -13,6 +14,7 @@ import io.ottla.broker.peer.client.Topics;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.storage.TopicPartition;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
@@ -21,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** The cluster that has the mirrors. A request may be repeated after any {@link IOException} but a refusal. For one thread. */
 public record MirrorCluster(BrokerCalls calls, ClientClock clock) {
@@ -38,7 +41,15 @@ public record MirrorCluster(BrokerCalls calls, ClientClock clock) {
             OttlaConfigKeys.DELIVERY_DELAY_MS);
 
     /** @param delayMs the time for which the topic hides new records from consumers */
-    record Topic(String name, int partitions, TopicMirror mirror, long delayMs) {}
+    record Topic(String name, int partitions, TopicMirror mirror, long delayMs) {
+        /** The time for which the source may hide new records from this mirror. */
+        long hiddenMs(Map<TopicPartition, PartitionReport> reports) {
+            boolean copiesWaiting = IntStream.range(0, partitions)
+                    .mapToObj(partition -> reports.get(new TopicPartition(name, partition)))
+                    .allMatch(report -> report != null && report.copiesWaiting());
+            return copiesWaiting ? 0 : delayMs;
+        }
+    }
 
     /** All topics that are or were mirrors, and that the user may see, in the order of their names. */
     List<Topic> topics() throws IOException {

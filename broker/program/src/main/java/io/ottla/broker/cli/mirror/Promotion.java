@@ -181,13 +181,16 @@ public final class Promotion {
                         .filter(topic -> topic.mirror().state() == TopicMirror.State.COPYING)
                         .toList(),
                 TopicMirror.State.PROMOTING);
-        // A delayed topic hides its newest records from the mirror.
-        long waitMs = quietMs
-                + topics.stream().mapToLong(MirrorCluster.Topic::delayMs).max().orElseThrow();
         for (long endMs = clock.steadyMs() + TOPICS_EVERY_MS; clock.steadyMs() < endMs; ) {
             long askedMs = clock.steadyMs();
             boolean wantsStock = !hasSeenStock || readiness.isQuiet();
             Survey survey = cluster.survey(wantsStock ? MirrorField.Extras.renewing(source) : MirrorField.Extras.NONE);
+            var reports = survey.partitions();
+            long waitMs = quietMs
+                    + topics.stream()
+                            .mapToLong(topic -> topic.hiddenMs(reports))
+                            .max()
+                            .orElseThrow();
             Optional<String> obstacle = readiness.obstacle(survey, namesOf(topics), waitMs, askedMs, clock.steadyMs());
             if (stock.isFresh(survey, askedMs)) {
                 hasSeenStock = true;

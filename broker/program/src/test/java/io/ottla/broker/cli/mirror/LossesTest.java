@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class LossesTest {
     private static PartitionReport behind(int partition, long lagMs, boolean isFirstCopy) {
         return new PartitionReport(
-                new TopicPartition("t", partition), 10, 30, 0, lagMs, isFirstCopy, -1, 0, 0, 0, "", "");
+                new TopicPartition("t", partition), 10, 30, 0, lagMs, isFirstCopy, false, -1, 0, 0, 0, "", "");
     }
 
     @Test

@@ -4,6 +4,8 @@ package io.ottla.broker.data.partition;
 public enum Isolation {
     /** Up to the log's end: for replicas, and for tools that ask for it. */
     LOG_END,
+    /** All replicated records, also those that are not yet due: for backups and mirrors. */
+    WITH_WAITING,
     /** All replicated records: for consumers, unless they read committed records only. */
     HIGH_WATERMARK,
     /** Replicated records before the first undecided transaction: for consumers that read committed records only. */

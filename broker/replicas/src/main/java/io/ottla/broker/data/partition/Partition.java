@@ -159,6 +159,7 @@ public final class Partition {
     public long bound(Isolation isolation) {
         return switch (isolation) {
             case LOG_END -> log.logEndOffset();
+            case WITH_WAITING -> log.highWatermark();
             case HIGH_WATERMARK -> Math.min(log.highWatermark(), log.heldOffset());
             case LAST_STABLE -> Math.min(log.lastStableOffset(), log.heldOffset());
         };

@@ -20,6 +20,7 @@ import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.dispatch.quota.ClientQuotas;
+import io.ottla.broker.peer.client.WaitingRecords;
 import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.Lazy;
 import io.ottla.broker.shard.NextStep;
@@ -31,12 +32,14 @@ import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -158,6 +161,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                 follower,
                 follower == null ? ReplicaSelector.LEADER : null,
                 Isolation.LOG_END,
+                Set.of(),
                 request.maxBytes(),
                 request.minBytes(),
                 request.maxWaitMs(),
@@ -185,12 +189,20 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                 null,
                 selectorFor(context, zone, isolation),
                 isolation,
+                withWaiting(context, request, isolation),
                 responseBytesMax,
                 Math.min(request.minBytes(), responseBytesMax),
                 request.maxWaitMs(),
                 hasQuota ? quotaOf(context, account) : FetchQuota.NONE,
                 throttle,
                 context.access());
+    }
+
+    private static Set<Uuid> withWaiting(RequestContext context, FetchRequest request, Isolation isolation) {
+        boolean isGiven = WaitingRecords.areAskedFor(request.unknownTaggedFields())
+                && isolation == Isolation.HIGH_WATERMARK
+                && context.access().sees(Operation.DESCRIBE_CONFIGS);
+        return isGiven ? WaitingRecords.topicsIn(request) : Set.of();
     }
 
     private ReplicaSelector selectorFor(RequestContext context, Optional<ZoneFetch> zone, Isolation isolation) {
@@ -327,6 +339,9 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                 @Override
                 public void fetched(FetchAnswer<FetchedRecords> answer, int throttleTimeMs) {
                     FetchResponse response = answers.response(answer).throttleTimeMs(throttleTimeMs);
+                    if (!terms.withWaiting().isEmpty()) {
+                        response.unknownTaggedFields(WaitingRecords.ofResponse(true));
+                    }
                     if (wantsChecksum) {
                         FetchChecksum.addTo(response);
                     }

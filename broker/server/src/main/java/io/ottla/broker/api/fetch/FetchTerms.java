@@ -8,12 +8,15 @@ import io.ottla.broker.dispatch.Access;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.Uuid;
+import java.util.Set;
 
 /**
  * The limits and options of a fetch, which apply to all its partitions.
  *
  * @param follower the broker that copies the partitions; null for consumers and debugging tools
  * @param selector sends consumers to the replica that they should read from; null if only the leader may answer
+ * @param withWaiting the topics in which the client also gets the records that are not yet due
  * @param maxBytes the most bytes of records in the response; the first batch is sent whatever its size (KIP-74)
  * @param minBytes how many bytes of records the client waits for
  * @param maxWaitMs the longest time that the client waits
@@ -25,12 +28,17 @@ record FetchTerms(
         FollowerId follower,
         ReplicaSelector selector,
         Isolation isolation,
+        Set<Uuid> withWaiting,
         int maxBytes,
         int minBytes,
         int maxWaitMs,
         FetchQuota quota,
         LeaderThrottle throttle,
         Access access) {
+    Isolation isolationIn(Partition partition) {
+        return withWaiting.contains(partition.topicId()) ? Isolation.WITH_WAITING : isolation;
+    }
+
     boolean fromFollower() {
         return follower != null;
     }

@@ -34,7 +34,7 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 return readBelowNote(new LocalBatches(partition.log(), startOffset, bound), maxBytes, atLeast, nowMs);
             }
         }
-        Arrival<Batches> batches = sources.batchesAt(partition, startOffset, terms.isolation());
+        Arrival<Batches> batches = sources.batchesAt(partition, startOffset, terms.isolationIn(partition));
         if (batches.hasFailed()) {
             // The error does not end a wait. The next attempt may succeed, and the client would ask again at once.
             return FetchedRecords.failed(
@@ -97,9 +97,15 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 && asked.fetchOffset() > partition.log().logEndOffset();
     }
 
-    /** A reader that waits for the end of a transaction is not at the end: its next fetch may have another isolation. */
+    /** A reader that waits for the end of a transaction is not at the end: its next fetch may have another isolation.
+     * Nor is a reader of waiting records, since a session's alarm rings only for records that are due. */
     private boolean isAtEnd(FetchedRecords.Offsets offsets) {
-        return asked.fetchOffset() == (terms.fromFollower() ? partition.log().logEndOffset() : offsets.highWatermark());
+        return asked.fetchOffset() == (terms.fromFollower() ? partition.log().logEndOffset() : offsets.highWatermark())
+                && !readsWaiting();
+    }
+
+    private boolean readsWaiting() {
+        return terms.isolationIn(partition) == Isolation.WITH_WAITING;
     }
 
     private Throttling throttling(long nowMs) {
@@ -201,7 +207,7 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
 
     private FetchedRecords.Offsets offsets() {
         // A consumer's lag counts only the records that are due.
-        long limit = terms.isolation() == Isolation.LOG_END
+        long limit = terms.isolation() == Isolation.LOG_END || readsWaiting()
                 ? Long.MAX_VALUE
                 : partition.log().heldOffset();
         return new FetchedRecords.Offsets(

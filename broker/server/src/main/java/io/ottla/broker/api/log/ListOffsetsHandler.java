@@ -9,10 +9,12 @@ import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.peer.client.WaitingRecords;
 import io.ottla.controller.access.Operation;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.message.ListOffsetsRequest;
 import io.ottla.wire.message.ListOffsetsRequest.ListOffsetsPartition;
 import io.ottla.wire.message.ListOffsetsRequest.ListOffsetsTopic;
@@ -76,7 +78,12 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
 
     @Override
     public void handle(RequestContext context, ListOffsetsRequest request, Responder<ListOffsetsResponse> responder) {
-        Isolation isolation = Isolation.ofLookup(request.replicaId(), request.isolationLevel());
+        boolean wantsWaiting = WaitingRecords.areAskedFor(request.unknownTaggedFields());
+        boolean getsWaiting = wantsWaiting && context.access().sees(Operation.DESCRIBE_CONFIGS);
+        List<RawTaggedField> grant = wantsWaiting ? WaitingRecords.ofResponse(getsWaiting) : List.of();
+        Isolation isolation = getsWaiting
+                ? Isolation.WITH_WAITING
+                : Isolation.ofLookup(request.replicaId(), request.isolationLevel());
         Set<TopicPartition> twice = namedTwice(request);
         List<Answer> answers = new ArrayList<>();
         List<Item> items = new ArrayList<>();
@@ -100,7 +107,12 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
                 }
             }
         }
-        ask(items, answers, () -> responder.send(response(request, answers, context.apiVersion())), responder::fail);
+        ask(
+                items,
+                answers,
+                () -> responder.send(
+                        response(request, answers, context.apiVersion()).unknownTaggedFields(grant)),
+                responder::fail);
     }
 
     /**

@@ -45,6 +45,12 @@ final class Copy {
     /** The reason in the topic's keys when this object was made, or empty. */
     final String storedStop;
 
+    /** True if the copy asks for records that are not yet due. It does so only once the mirror holds them back too. */
+    final boolean isDelayed;
+
+    /** True if the source's last response had such records, as far as there were any. */
+    boolean getsWaiting;
+
     private final int ownEpoch;
     private final long begunMs;
     private final long lastTimestampMs;
@@ -82,6 +88,7 @@ final class Copy {
         this.source = mirror.source();
         this.storedStop = stopIn(mirror, partition);
         this.stopped = storedStop;
+        this.isDelayed = delays(partition, source);
         this.ownEpoch = partition.leadership().epoch();
         this.begunMs = nowMs;
         this.sourceStart = new ToldOffset(partition.log().logStartOffset());
@@ -94,6 +101,11 @@ final class Copy {
         return mirror.stopped().getOrDefault(partition.name().partition(), "");
     }
 
+    /** A source without topic ids is too old for the tagged field. */
+    private static boolean delays(Partition partition, TopicMirror.Source source) {
+        return partition.settings().deliveryDelayMs() > 0 && !source.topicId().isZero();
+    }
+
     TopicPartition name() {
         return partition.name();
     }
@@ -102,6 +114,7 @@ final class Copy {
     boolean fits(Partition now, TopicMirror mirror) {
         return now == partition
                 && now.leadership().epoch() == ownEpoch
+                && delays(now, source) == isDelayed
                 && stopIn(mirror, now).equals(storedStop);
     }
 
@@ -326,6 +339,7 @@ final class Copy {
                 isChecked && stopped.isEmpty() ? Math.max(0, sourceEpoch) : -1,
                 ageMs < GUESS_AFTER_MS && sourceEnd == NONE ? Math.min(lagMs, ageMs) : lagMs,
                 lag.completeMs() == source.createdMs(),
+                isDelayed && getsWaiting,
                 lastTimestampMs,
                 partition.log().producers().inTransaction().size(),
                 batches.missedOffsets(),

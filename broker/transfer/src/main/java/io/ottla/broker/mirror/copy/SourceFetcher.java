@@ -7,6 +7,7 @@ import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.WaitingRecords;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.append.BackgroundWrites;
@@ -242,6 +243,10 @@ final class SourceFetcher {
                 response.throttleTimeMs() > 0 && response.responses().isEmpty();
         session.answered(response.sessionId());
         seenMs = isThrottled ? seenMs : OptionalLong.of(sentMs);
+        if (session.asksForWaiting() && !isThrottled) {
+            boolean isGiven = WaitingRecords.Grant.in(response.unknownTaggedFields()) == WaitingRecords.Grant.GIVEN;
+            members.forEach(copy -> copy.getsWaiting = isGiven);
+        }
         long bytes = 0;
         for (var topic : response.responses()) {
             for (FetchResponse.PartitionData data : topic.partitions()) {

@@ -2,6 +2,7 @@ package io.ottla.broker.mirror.copy;
 
 import io.ottla.broker.mirror.source.SourceCluster;
 import io.ottla.broker.peer.PeerCall;
+import io.ottla.broker.peer.client.WaitingRecords;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.VersionRange;
@@ -37,6 +38,9 @@ final class SourceSession {
     private final Map<TopicPartition, Asked> known = new LinkedHashMap<>();
 
     private final Map<Uuid, String> names = new HashMap<>();
+    /** The topics of this session whose waiting records are copied. Each request names them all. */
+    private final Set<Uuid> delayedIds = new LinkedHashSet<>();
+
     private int id = NO_SESSION;
 
     /** 0 asks for a new session, and ends the one with {@link #id}. */
@@ -94,6 +98,10 @@ final class SourceSession {
                 .filter(this::isAsked);
     }
 
+    boolean asksForWaiting() {
+        return !delayedIds.isEmpty();
+    }
+
     /** A request, and the call that sends it. */
     record Fetch(FetchRequest request, PeerCall<FetchResponse> call) {}
 
@@ -105,6 +113,7 @@ final class SourceSession {
             changed.addAll(wanted.values());
             known.clear();
             names.clear();
+            delayedIds.clear();
         }
         FetchRequest request = new FetchRequest()
                 .maxWaitMs(waitMs)
@@ -114,6 +123,7 @@ final class SourceSession {
                 .sessionEpoch(epoch)
                 .topics(changedTopics())
                 .forgottenTopicsData(forgottenTopics());
+        request.unknownTaggedFields(WaitingRecords.ofFetch(delayedIds));
         changed.clear();
         VersionRange all = ApiKey.FETCH.versions();
         return new Fetch(
@@ -132,6 +142,11 @@ final class SourceSession {
             String name = copy.name().topic();
             known.put(copy.name(), new Asked(copy, copy.position()));
             names.put(copy.source.topicId(), name);
+            if (copy.isDelayed) {
+                delayedIds.add(copy.source.topicId());
+            } else {
+                delayedIds.remove(copy.source.topicId());
+            }
             if (topics.isEmpty() || !topics.getLast().topic().equals(name)) {
                 topics.add(new FetchRequest.FetchTopic().topic(name).topicId(copy.source.topicId()));
             }

@@ -239,6 +239,12 @@ public final class Keeper {
             hidden.changelogs(groups.readers()).forEach(round.findings::lack);
             new LeftAccess(round, Optional.ofNullable(environment.users().get(name))).find(hidden.acls());
             new LowerLimits(round).find();
+            HiddenWaits.find(
+                            round,
+                            round.followedTopics().stream()
+                                    .filter(round::isDelayed)
+                                    .toList())
+                    .ifPresent(waits -> round.problem(waits.sentence()));
         } catch (IOException e) {
             round.problem(e.getMessage());
             round.findings.doubt();

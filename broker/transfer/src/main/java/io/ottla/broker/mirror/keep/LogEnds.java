@@ -4,6 +4,7 @@ import io.ottla.broker.mirror.report.MirrorField;
 import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.broker.peer.client.WaitingRecords;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.message.ListOffsetsRequest;
 import io.ottla.wire.message.ListOffsetsResponse;
@@ -92,6 +93,9 @@ record LogEnds(Round round) {
     private Map<TopicPartition, Long> latest(BrokerCalls brokers, Map<Integer, Map<TopicPartition, Integer>> leaders) {
         return askAll(leaders, (leader, epochs) -> {
             ListOffsetsRequest request = PartitionReads.request(epochs, PartitionReads.LATEST);
+            if (epochs.keySet().stream().anyMatch(name -> round.isDelayed(name.topic()))) {
+                WaitingRecords.addTo(request);
+            }
             return PartitionReads.offsetsIn(brokers.ask(leader, request, ListOffsetsResponse.class)).entrySet().stream()
                     .filter(each -> each.getValue().isOk())
                     .collect(Collectors.toMap(

@@ -6,11 +6,13 @@ import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.mirror.source.SourceCalls;
 import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.WaitingRecords;
 import io.ottla.broker.text.ShellWord;
 import io.ottla.broker.transfer.stock.PatternParts;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.configdef.BoundedPattern;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -56,7 +58,15 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view, lon
             }
             List<String> problems = round.problems();
             if (problems.isEmpty()) {
-                warnings.addAll(warnings(round, choice, topics.keySet()));
+                Map<String, Map<String, String>> settings = new SourceSettings(round).read(topics.keySet());
+                warnings.addAll(warnings(round, choice, topics.keySet(), settings));
+                Optional<HiddenWaits> hidden = HiddenWaits.find(round, delayedIn(settings));
+                // An older source may be the very cluster that this mirror is to replace.
+                if (hidden.isPresent() && hidden.get().grant() == WaitingRecords.Grant.FORBIDDEN) {
+                    problems = List.of(hidden.get().sentence());
+                } else {
+                    hidden.map(HiddenWaits::sentence).ifPresent(warnings::add);
+                }
             }
             return new MirrorPlan(
                     metadata.clusterId(),
@@ -119,7 +129,9 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view, lon
     }
 
     /** The groups themselves are not read, which would take too long on a large source. */
-    private static List<String> warnings(Round round, MirrorChoice choice, Set<String> topics) throws IOException {
+    private static List<String> warnings(
+            Round round, MirrorChoice choice, Set<String> topics, Map<String, Map<String, String>> settings)
+            throws IOException {
         round.findHidden(choice, topics);
         // If nothing stays behind, such a part is meant for later topics.
         boolean leavesSome = round.sourceTopics().stream()
@@ -127,11 +139,10 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view, lon
         if (!topics.isEmpty() && leavesSome) {
             PatternParts.unmatchedTopics(choice.topics().orElseThrow(), topics).ifPresent(round.findings::lack);
         }
-        List<String> hasty = new SourceSettings(round)
-                .read(topics).entrySet().stream()
-                        .filter(each -> forgetsSoon(each.getValue()))
-                        .map(Map.Entry::getKey)
-                        .toList();
+        List<String> hasty = settings.entrySet().stream()
+                .filter(each -> forgetsSoon(each.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
         List<String> warnings = new ArrayList<>();
         if (!hasty.isEmpty()) {
             warnings.add(
@@ -141,6 +152,14 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view, lon
         }
         round.findings.gaps().forEach(gap -> warnings.add(gap.sentence() + ". " + gap.advice()));
         return warnings;
+    }
+
+    private static Set<String> delayedIn(Map<String, Map<String, String>> settings) {
+        return settings.keySet().stream()
+                .filter(name -> !settings.get(name)
+                        .getOrDefault(OttlaConfigKeys.DELIVERY_DELAY_MS, "0")
+                        .equals("0"))
+                .collect(Collectors.toSet());
     }
 
     private static boolean forgetsSoon(Map<String, String> settings) {

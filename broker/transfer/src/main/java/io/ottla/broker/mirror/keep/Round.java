@@ -134,6 +134,12 @@ final class Round {
         return originOf(name).isPresent() && !mirrors.get(name).isPromoted();
     }
 
+    /** True for a mirror that copies the records that are not yet due, if the source lets it. */
+    boolean isDelayed(String name) {
+        return view.settingsOf(name).deliveryDelayMs() > 0
+                && !mirrors.get(name).source().topicId().isZero();
+    }
+
     /** Notes the gaps of a choice whose groups or topics the source may hide. */
     HiddenNames findHidden(MirrorChoice chosen, Collection<String> topics) throws IOException {
         var hidden =

@@ -4,6 +4,7 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.WaitingRecords;
 import io.ottla.broker.transfer.Leaders.Leader;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.storage.TopicPartition;
@@ -102,7 +103,7 @@ record TopicLogs(BrokerCalls brokers, String place, String topic, Uuid topicId, 
         return offsets;
     }
 
-    /** The committed batch with this offset, or the first one after a gap. */
+    /** The committed batch with this offset, or the first one after a gap. It need not be due. */
     RecordBatch batchAt(int partition, long offset) throws IOException {
         return findBatch(partition, offset)
                 .orElseThrow(() -> new IOException(
@@ -113,7 +114,8 @@ record TopicLogs(BrokerCalls brokers, String place, String topic, Uuid topicId, 
     Optional<RecordBatch> findBatch(int partition, long offset) throws IOException {
         var led = new LedPartition(
                 topicId, nameOf(partition), leaders.get(partition).brokerId());
-        PartitionReads.Fetched fetched = PartitionReads.fetch(brokers, led, offset, 1);
+        PartitionReads.Fetched fetched =
+                PartitionReads.fetch(brokers, led, offset, 1, WaitingRecords.ofFetch(List.of(topicId)));
         String problem = "offset " + offset + " of " + led.partition() + " cannot be read " + place;
         Reply.of(fetched.errorCode(), null).orThrow(reply -> problem + ": " + reply.reason());
         ByteBuffer batches = fetched.batches().orElseGet(() -> ByteBuffer.allocate(0));

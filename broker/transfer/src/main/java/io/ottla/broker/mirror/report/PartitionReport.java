@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param checkedEpoch the source's leader epoch in which its log continues the mirror's; -1 while that is unknown
  * @param lagMs the mirror has all that the source had committed this long ago
  * @param isFirstCopy true until the mirror is known to have caught up once. Until then, {@code lagMs} is only its age
+ * @param copiesWaiting true if the topic is delayed, and the source also sends its records that are not yet due
  * @param lastTimestampMs that of the log's last records when this leader began; -1 if it had none
  * @param missedOffsets the offsets that the source deleted before this leader could copy them
  * @param skippedOffsets the last offsets of a compacted source, for which it sends no records. A promotion skips them
@@ -26,6 +27,7 @@ public record PartitionReport(
         int checkedEpoch,
         long lagMs,
         boolean isFirstCopy,
+        boolean copiesWaiting,
         long lastTimestampMs,
         int openTransactions,
         long missedOffsets,
@@ -59,6 +61,7 @@ public record PartitionReport(
                 .put("lagRecords", lagRecords())
                 .put("lagMs", lagMs)
                 .put("firstCopy", isFirstCopy)
+                .put("copiesWaiting", copiesWaiting)
                 .putKnown("lastTimestampMs", lastTimestampMs)
                 .put("openTransactions", openTransactions)
                 .put("missedOffsets", missedOffsets)
@@ -75,6 +78,7 @@ public record PartitionReport(
                 json.values().get("checkedEpoch") instanceof Long epoch ? epoch.intValue() : -1,
                 json.number("lagMs"),
                 Boolean.TRUE.equals(json.values().get("firstCopy")),
+                Boolean.TRUE.equals(json.values().get("copiesWaiting")),
                 json.values().get("lastTimestampMs") instanceof Long ms ? ms : -1,
                 json.integer("openTransactions"),
                 json.number("missedOffsets"),

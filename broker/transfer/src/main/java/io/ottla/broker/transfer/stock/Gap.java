@@ -126,7 +126,7 @@ public record Gap(String name, List<String> topics, String sentence, String advi
 
     /** True for a gap that makes a backup's point incomplete, unless it is accepted. */
     public boolean spoilsPoint() {
-        return is(Kind.DENIED_TOPIC) || is(Kind.DENIED_GROUP) || is(Kind.MIRROR_BEHIND);
+        return is(Kind.DENIED_TOPIC) || is(Kind.DENIED_GROUP) || is(Kind.MIRROR_BEHIND) || is(Kind.DELAYED);
     }
 
     /** True for a mirror's gap of which {@code ottla status} warns. */
