@@ -36,7 +36,7 @@ public final class SafeDefaults {
         new Row(
                 "ottla.auto.min.insync.enable",
                 "true",
-                "Where min.insync.replicas is not set, a topic with three replicas or more needs two of them for acks=all"),
+                "Where min.insync.replicas has its default, a topic with three replicas or more needs two of them for acks=all"),
 
         // Retention and offsets
 

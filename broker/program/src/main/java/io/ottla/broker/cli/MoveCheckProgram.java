@@ -83,6 +83,7 @@ final class MoveCheckProgram extends ClientCommand {
             report.add(JvmCheck.of(file.orElseThrow()).findings());
             if (trial.refusals().isEmpty()) {
                 Settings settings = Settings.builder(keys.get()).build();
+                report.useDefaultsOf(keys.get().values());
                 report.add(new NodeCheck(keys.get(), settings, cluster.state()).findings());
                 report.add(MetadataLogCheck.findings(
                         FileDisk.forThisSystem(), settings.storage().metadataLogDir()));

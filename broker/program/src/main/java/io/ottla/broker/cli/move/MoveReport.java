@@ -1,5 +1,6 @@
 package io.ottla.broker.cli.move;
 
+import io.ottla.broker.config.SafeDefaults;
 import io.ottla.broker.config.TrialStart;
 import io.ottla.broker.config.UnknownKeys;
 import io.ottla.broker.tier.export.KafkaSegmentTopic;
@@ -27,6 +28,7 @@ public final class MoveReport {
     private final Map<Text, Set<String>> obstacles = new LinkedHashMap<>();
     private final Map<Text, Set<String>> notes = new LinkedHashMap<>();
     private final ClusterFacts cluster;
+    private final Set<SafeDefaults.Row> newDefaults = new LinkedHashSet<>();
     private boolean hasFile;
 
     /** A finding without its subject. */
@@ -43,6 +45,12 @@ public final class MoveReport {
     public void addFile(TrialStart trial) {
         hasFile = true;
         add(Finding.FILE, trial);
+    }
+
+    /** Lists the defaults that a node with this file gets, in place of those for the running brokers' settings. */
+    public void useDefaultsOf(Map<String, String> file) {
+        newDefaults.clear();
+        newDefaults.addAll(SafeDefaults.inForce(file));
     }
 
     public void add(List<Finding> findings) {
@@ -93,6 +101,10 @@ public final class MoveReport {
         // Some keys, such as the throttles, exist only as dynamic keys.
         keys.keySet().removeIf(key -> broker.configs().dynamicKeys().contains(key) && !UnknownKeys.isKnown(key));
         add(subject, TrialStart.ofDescribed(keys));
+        // Only Ottla has this key, and it hides the value.
+        if (!keys.containsKey(SafeDefaults.KEY)) {
+            newDefaults.addAll(SafeDefaults.inForce(keys));
+        }
         broker.configs()
                 .defaults()
                 .forEach((name, value) -> ConfigDefinitions.broker()
@@ -158,6 +170,13 @@ public final class MoveReport {
         lines.add("Brokers: " + cluster.brokers().size() + ". Topics: "
                 + cluster.topics().size() + ". Levels: "
                 + cluster.levels().entrySet().stream().map(Object::toString).collect(Collectors.joining(", ")));
+        if (!newDefaults.isEmpty()) {
+            lines.add("");
+            lines.add("Ottla has safer defaults. To keep Kafka's, set " + SafeDefaults.KEY + "=" + SafeDefaults.OF_KAFKA
+                    + " on each node, or give single keys other values:");
+            newDefaults.forEach(
+                    row -> lines.addAll(List.of("  " + row.key() + "=" + row.value(), "    " + row.change() + ".")));
+        }
         list("Note", notes, lines);
         list("Obstacle", obstacles, lines);
         lines.add("");
@@ -177,6 +196,13 @@ public final class MoveReport {
                 .put("canMove", !hasObstacles())
                 .put("fileChecked", hasFile)
                 .put("obstacles", obstacles.entrySet(), each -> toJson(each.getKey(), each.getValue()))
+                .put(
+                        "newDefaults",
+                        newDefaults,
+                        row -> new JsonObject()
+                                .put("key", row.key())
+                                .put("value", row.value())
+                                .put("text", row.change()))
                 .put("notes", notes.entrySet(), each -> toJson(each.getKey(), each.getValue()));
     }
 

@@ -2,6 +2,7 @@ package io.ottla.broker.cli.move;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.config.SafeDefaults;
 import io.ottla.wire.api.VersionRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,6 +82,17 @@ class MoveReportTest {
         set.put(key, value);
 
         assertThat(report(false)).contains("Note", key);
+    }
+
+    @Test
+    void eachDefaultThatChangesIsListedWithTheWayBack() {
+        List<SafeDefaults.Row> rows = SafeDefaults.inForce(Map.of());
+        assertThat(report(false))
+                .contains("ottla.defaults=kafka")
+                .contains(rows.stream().map(SafeDefaults.Row::change).toList());
+
+        set.put(rows.getFirst().key(), rows.getFirst().value());
+        assertThat(report(false)).doesNotContain(rows.getFirst().change());
     }
 
     @Test
