@@ -39,6 +39,10 @@ record InitReport(Path folder, Output output) {
 
     void added(List<Member> members, Unit unit) {
         list("Wrote further brokers:", members);
+        output.text(List.of(
+                "They have the settings that the hosts' folders in " + path("") + " share. If you have edited",
+                "server.properties only on the hosts themselves, make the same edits there.",
+                ""));
         explainStart(members.getFirst(), unit);
         output.text(List.of("Then 'ottla balance' moves replicas there."));
         output.json(() -> toJson(members));

@@ -30,7 +30,6 @@ final class LocalCluster {
     static final String REPLACE_LOST = "--replace-lost";
     static final int NODES_MAX = 9;
 
-    private static final int REPLICAS_MAX = 3;
     private static final int PORT_MAX = 65_535;
     private static final int LOOK_MS = 10;
 
@@ -258,7 +257,6 @@ final class LocalCluster {
     }
 
     private String settingsOf(LocalNode node) {
-        int replicas = Math.min(REPLICAS_MAX, nodes.size());
         String voters = nodes.stream()
                 .map(other -> other.id() + "@localhost:" + controllerPort(other))
                 .collect(Collectors.joining(","));
@@ -271,17 +269,13 @@ final class LocalCluster {
             controller.quorum.voters=%s
             controller.quorum.auto.join.enable=true
             log.dirs=%s
-            default.replication.factor=%s
-            min.insync.replicas=%s
             """.formatted(
                                 node.id(),
                                 certificates.isPresent() ? "SSL" : "PLAINTEXT",
                                 node.address(),
                                 controllerPort(node),
                                 voters,
-                                escaped(node.data().toAbsolutePath()),
-                                replicas,
-                                Math.max(1, replicas - 1))
+                                escaped(node.data().toAbsolutePath()))
                 + firstPorts.entrySet().stream()
                         .map(first -> first.getKey() + "=" + addressAfter(first.getValue(), node) + "\n")
                         .collect(Collectors.joining())

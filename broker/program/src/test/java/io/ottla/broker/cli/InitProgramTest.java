@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.cli.init.EmptyData;
 import io.ottla.broker.cli.profile.Profile;
+import io.ottla.broker.config.PropertiesFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -70,6 +72,63 @@ class InitProgramTest {
         assertThat(site.files()).containsAllEntriesOf(before);
         assertThat(site.files().get("127.0.0.4/empty-data/meta.properties")).contains(clusterId, "node.id=4");
         site.checkNode("127.0.0.4");
+    }
+
+    private void edit(String host, String from, String to) throws IOException {
+        Path file = site.path(host + "/server.properties");
+        Files.writeString(file, Files.readString(file).replace(from, to));
+    }
+
+    private Map<String, String> keysOf(String host) {
+        return PropertiesFile.read(site.path(host + "/server.properties")).values();
+    }
+
+    @Test
+    void anAddedHostGetsTheEditsThatAllHostsShare() throws Exception {
+        site.succeed("--hosts one,two,three");
+        for (String host : List.of("one", "two", "three")) {
+            edit(host, "ottla.console.writes=admin", "log.flush.interval.messages=1\nssl.key.password=a\\\\b \u00fc");
+            edit(host, "auto.create.topics.enable=false", "auto.create.topics.enable=true");
+        }
+
+        assertThat(site.succeed("--add four").err()).isEmpty();
+
+        assertThat(keysOf("four"))
+                .containsEntry("log.flush.interval.messages", "1")
+                .containsEntry("ssl.key.password", "a\\b \u00fc")
+                .containsEntry("auto.create.topics.enable", "true")
+                .containsEntry("node.id", "4")
+                .containsEntry("process.roles", "broker")
+                .doesNotContainKey("ottla.console.writes");
+    }
+
+    @Test
+    void theOnlyHostKeepsItsIdentityToItself() throws Exception {
+        site.succeed("--hosts one");
+        edit("one", "ottla.console.writes=admin", "ottla.metrics.listener=one:9404\nbroker.rack=a\nnum.partitions=6");
+
+        site.succeed("--add two");
+
+        assertThat(keysOf("two"))
+                .containsEntry("num.partitions", "6")
+                .containsEntry("ottla.metrics.listener", "two:9404")
+                .doesNotContainKeys("broker.rack", "default.replication.factor", "min.insync.replicas");
+    }
+
+    @Test
+    void anEditOfOnlySomeHostsIsNamed() throws Exception {
+        site.succeed("--hosts one,two,three");
+        edit("two", "ottla.console.writes=admin", "ottla.console.writes=admin\nlog.retention.hours=1");
+
+        assertThat(site.succeed("--add four").err()).contains("log.retention.hours");
+        assertThat(keysOf("four")).doesNotContainKey("log.retention.hours");
+    }
+
+    @Test
+    void topicsAreNotCreatedOnFirstUse() throws Exception {
+        site.succeed("--hosts one");
+
+        assertThat(keysOf("one")).containsEntry("auto.create.topics.enable", "false");
     }
 
     @Test

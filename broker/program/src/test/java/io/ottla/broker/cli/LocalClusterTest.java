@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.config.GivenKeys;
 import io.ottla.broker.config.PropertiesFile;
+import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
+import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.storage.disk.FileDisk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -78,7 +80,7 @@ class LocalClusterTest {
 
         assertThat(cluster.nodes().getFirst().settings())
                 .content()
-                .contains("node.id=1", "CONTROLLER://localhost:29093", "replication.factor=1", "insync.replicas=1");
+                .contains("node.id=1", "CONTROLLER://localhost:29093");
     }
 
     @Test
@@ -92,8 +94,6 @@ class LocalClusterTest {
                 .containsEntry("node.id", "2")
                 .containsEntry("listeners", "PLAINTEXT://localhost:29093,CONTROLLER://localhost:29096")
                 .containsEntry("controller.quorum.voters", "1@localhost:29095,2@localhost:29096,3@localhost:29097")
-                .containsEntry("default.replication.factor", "3")
-                .containsEntry("min.insync.replicas", "2")
                 .containsEntry("ottla.metrics.listener", "localhost:29405")
                 .containsEntry("ottla.console.listener", "localhost:29415")
                 .containsEntry("ottla.schemas.listener", "localhost:28082");
@@ -113,13 +113,15 @@ class LocalClusterTest {
     }
 
     @Test
-    void aSingleNodeHasOneReplica() throws IOException {
+    void theNodesHaveOttlasDefaultsForReplicas() throws IOException {
         LocalCluster cluster = cluster(1);
         cluster.prepare(false);
 
-        assertThat(PropertiesFile.read(cluster.nodes().getFirst().settings()).values())
-                .containsEntry("default.replication.factor", "1")
-                .containsEntry("min.insync.replicas", "1");
+        Settings settings = Settings.builder(
+                        PropertiesFile.read(cluster.nodes().getFirst().settings()))
+                .build();
+        assertThat(settings.replicasFollowBrokers()).isTrue();
+        assertThat(AutoMinInSync.isWanted(settings.configs().given())).isTrue();
     }
 
     @Test

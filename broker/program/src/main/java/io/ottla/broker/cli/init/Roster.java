@@ -158,10 +158,6 @@ public record Roster(String clusterId, List<String> hosts, int founders, int por
         return founders >= COPIES;
     }
 
-    int replicas() {
-        return Math.min(founders, COPIES);
-    }
-
     Endpoint forClients(String host) {
         return new Endpoint(host, port);
     }

@@ -99,7 +99,7 @@ public final class Setup {
                     .toList());
             for (Member member : members) {
                 format(
-                        writeNode(draft, roster, member, trusted, login, service),
+                        writeNode(draft, new Templates(roster).server(member.host()), member, trusted, login, service),
                         roster,
                         member,
                         voters,
@@ -139,17 +139,25 @@ public final class Setup {
                 random);
     }
 
-    /** Writes the folders of further brokers. The present nodes need no change. */
+    /** Writes the folders of further brokers, with the edits that the present hosts share. Those need no change. */
     public List<Member> add(
             List<String> hosts, Map<String, String> racks, CertificateSource source, ServiceOptions service)
             throws IOException, GeneralSecurityException {
         try (Draft draft = new Draft(folder)) {
-            Roster roster = Roster.read(folder).with(hosts, racks);
+            Roster present = Roster.read(folder);
+            Roster roster = present.with(hosts, racks);
+            SharedEdits edits = SharedEdits.read(folder, present, warnings);
             List<X509Certificate> trusted = certificatesIn(folder.resolve(TRUSTED));
             List<Member> members = members(roster, hosts, source, trusted);
             String login = FileText.read(folder.resolve(SECRETS).resolve(NODE_LOGIN));
             for (Member member : members) {
-                Path node = writeNode(draft, roster, member, HostCertificate.pemOf(trusted), login, service);
+                Path node = writeNode(
+                        draft,
+                        edits.applyTo(new Templates(roster).server(member.host()), member.host()),
+                        member,
+                        HostCertificate.pemOf(trusted),
+                        login,
+                        service);
                 format(node, roster, member, new FirstVoters.Unknown(), List.of());
             }
             Draft.write(
@@ -243,10 +251,10 @@ public final class Setup {
     }
 
     private Path writeNode(
-            Draft draft, Roster roster, Member member, String trusted, String login, ServiceOptions service)
+            Draft draft, String settings, Member member, String trusted, String login, ServiceOptions service)
             throws IOException, GeneralSecurityException {
         Path node = draft.add(member.host());
-        Draft.write(node.resolve("server.properties"), new Templates(roster).server(member.host()));
+        Draft.write(node.resolve(SharedEdits.FILE), settings);
         Draft.write(node.resolve(NODE_KEY), member.certificate().pem());
         Draft.write(node.resolve(TRUSTED), trusted);
         Draft.write(node.resolve(NODE_LOGIN), login);

@@ -90,8 +90,8 @@ record Templates(Roster roster) {
             controller.quorum.bootstrap.servers=%s
             # The first start moves empty-data there, so a new copy of this folder leaves the records alone.
             log.dirs=../%s
-            default.replication.factor=%s
-            min.insync.replicas=%s
+            # A topic that is created on first use has one partition, and expires. Declare topics in resources.yaml.
+            auto.create.topics.enable=false
 
             # Only the nodes need to reach CONTROLLER and BROKERS.
             listeners=%s
@@ -114,8 +114,6 @@ record Templates(Roster roster) {
                                 .map(each -> roster.forControllers(each).toString())
                                 .collect(Collectors.joining(",")),
                         data,
-                        roster.replicas(),
-                        roster.survivesAFailure() ? 2 : 1,
                         listeners(bound, isController),
                         listeners(host, isController),
                         SECURITY,
