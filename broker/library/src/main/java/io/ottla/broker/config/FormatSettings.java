@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigValues;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -49,7 +50,9 @@ public record FormatSettings(
     }
 
     private static FormatSettings of(Map<String, String> given, List<String> warnings) {
-        BrokerConfigs configs = BrokerConfigs.of(SettingsReader.checked(given));
+        NodeKeys keys = new NodeKeys(SettingsReader.checked(given), Map.of(), Map.of(), new ArrayList<>(warnings));
+        NodeDefaults.addTo(keys, false);
+        BrokerConfigs configs = BrokerConfigs.of(keys.values());
         ConfigValues values = configs.values();
         SettingsReader.checkTogether(values);
         ListenerReader listeners = new ListenerReader(values, given);
@@ -85,7 +88,7 @@ public record FormatSettings(
                 isOpenToAll ? new Endpoint("localhost", address.port()) : address,
                 logDirs,
                 StorageSettings.readMetadataLogDir(values, logDirs),
-                warnings);
+                List.copyOf(keys.warnings()));
     }
 
     private static void checkIsVoter(ConfigValues values) {

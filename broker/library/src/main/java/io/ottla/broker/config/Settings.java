@@ -167,20 +167,18 @@ public record Settings(
     public static Builder builder() {
         Map<String, String> properties = new LinkedHashMap<>();
         properties.put("node.id", "1");
-        properties.put("listeners", "PLAINTEXT://localhost:9092");
-        properties.put("log.dir", "data");
-        // The first consumer of a group starts at once. By default, it would wait 3 s for other consumers.
-        properties.put("group.initial.rebalance.delay.ms", "0");
-        properties.put("group.streams.initial.rebalance.delay.ms", "0");
+        properties.put("listeners", NodeDefaults.LISTENER);
+        properties.put("log.dir", NodeDefaults.FOLDER);
+        properties.putAll(NodeDefaults.GROUPS_START_AT_ONCE);
         return new Builder(properties);
     }
 
-    /** Starts from the keys of a {@code server.properties}; all other keys have Kafka's defaults. */
+    /** Starts from the keys of a {@code server.properties}. Without their keys, the data is in {@code ./data}, and a single node listens on {@code localhost:9092}. */
     public static Builder builder(Map<String, String> properties) {
         return new Builder(properties);
     }
 
-    /** Starts from the keys of a file or the environment; all other keys have Kafka's defaults. */
+    /** Starts from the keys of a file or the environment, with the defaults of {@link #builder(Map)}. */
     public static Builder builder(GivenKeys given) {
         return new Builder(Map.of()).given(given);
     }

@@ -57,6 +57,7 @@ final class SettingsReader {
                 new ArrayList<>(UnknownKeys.warnings(given.values(), given.places())));
         List<NodeSettings.NewUser> newUsers =
                 given.ofBitnami().isEmpty() ? List.of() : BitnamiVariables.apply(given.ofBitnami(), keys);
+        NodeDefaults.addTo(keys, temporaryData);
         MissingFeatures.drop(keys);
         RackKeys.dropEmpty(keys);
         TierKeys.imply(keys);

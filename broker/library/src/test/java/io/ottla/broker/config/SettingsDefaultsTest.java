@@ -81,12 +81,11 @@ class SettingsDefaultsTest {
     }
 
     @Test
-    void anEmptyFileGivesKafkasDefaults() {
+    void anEmptyFileGivesALocalNodeWithKafkasLimits() {
         Settings settings = Settings.builder(Map.of()).build();
         assertThat(settings.network().listeners())
-                .containsExactly(new Listener("PLAINTEXT", "", 9092, Security.PLAIN, Optional.empty()));
-        assertThat(settings.storage().logDirs())
-                .containsExactly(Path.of("/tmp/kafka-logs").toAbsolutePath());
+                .containsExactly(new Listener("PLAINTEXT", "localhost", 9092, Security.PLAIN, Optional.empty()));
+        assertThat(settings.storage().logDirs()).containsExactly(Path.of("data").toAbsolutePath());
         assertThat(settings.configs().get("group.initial.rebalance.delay.ms")).isEqualTo(3000);
         assertThat(settings.network().server().requests()).isEqualTo(new ServerSettings.Requests(104857600, -1L));
         assertThat(settings.network().server().sockets()).isEqualTo(new ServerSettings.Sockets(102400, -1, 4096));

@@ -3,6 +3,7 @@ package io.ottla.broker.cli;
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.cli.init.EmptyData;
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.config.Listener;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.observe.prometheus.MetricsEndpoint;
@@ -149,8 +150,18 @@ final class Program {
         String registry = broker.schemaRegistryUrl().isPresent()
                 ? ", schema registry at " + broker.schemaRegistryUrl().get()
                 : "";
-        return "Ottla " + Version.text() + " ready " + place + console + registry + ", data in " + data + ", in "
-                + tookMs + " ms";
+        return "Ottla " + Version.text() + " ready " + place + console + registry + reach(settings) + ", data in "
+                + data + ", in " + tookMs + " ms";
+    }
+
+    /** The advertised address may be {@code localhost}, although other machines can connect. */
+    private static String reach(Settings settings) {
+        for (Listener listener : settings.network().listeners()) {
+            if (listener.host().isEmpty()) {
+                return ", listening on all interfaces";
+            }
+        }
+        return "";
     }
 
     /**

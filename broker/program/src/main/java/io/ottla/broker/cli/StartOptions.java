@@ -4,9 +4,11 @@ import io.ottla.broker.config.DroppedKeys;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.GivenKeys;
 import io.ottla.broker.config.KafkaVariables;
+import io.ottla.broker.config.NodeDefaults;
 import io.ottla.broker.config.PropertiesFile;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -102,12 +104,16 @@ record StartOptions(
             return Settings.builder();
         }
         GivenKeys keys = PropertiesFile.read(config.get());
-        if (!keys.tellAnything() && data.isEmpty() && listen.isEmpty() && set.isEmpty()) {
-            // The broker would start in Kafka's default folder, and its data would seem to be lost.
+        boolean isAllInOptions = DATA_FOLDERS.stream().anyMatch(set::containsKey)
+                || (!Files.isRegularFile(config.get()) && (data.isPresent() || listen.isPresent() || !set.isEmpty()));
+        if (!keys.tellAnything() && !isAllInOptions) {
+            // A full disk can empty the file. The node would start without its security, or in another folder.
             throw new SettingsException(
                     config.get() + " sets no key that Ottla knows; restore the file, or start without --config");
         }
-        return Settings.builder(keys);
+        boolean isAlone = NodeDefaults.isAlone(keys.values()) && NodeDefaults.isAlone(set);
+        return Settings.builder(isAlone ? NodeDefaults.GROUPS_START_AT_ONCE : Map.of())
+                .given(keys);
     }
 
     private Sources byVariables(Map<String, String> variables) {
@@ -123,7 +129,7 @@ record StartOptions(
         } else {
             dropped.addAll(fallback.values().keySet());
             dropped.removeAll(DATA_FOLDERS);
-            // Kafka's default folder may be on no volume. Its data would then be lost with the container.
+            // The default folder may be on no volume. Its data would then be lost with the container.
             builder.given(fallback.only(DATA_FOLDERS));
             if (!hasAddresses(ofProcess)
                     && !hasAddresses(GivenKeys.of(set))
@@ -133,16 +139,30 @@ record StartOptions(
                 dropped.removeAll(ADDRESSES);
             }
         }
+        if (dropped.contains("listeners") && isOpen(fallback)) {
+            // An image must stay open: a published port does not lead to the container's loopback address.
+            builder.set("listeners", "PLAINTEXT://:9092");
+        }
         mounted.ifPresent(builder::given);
         mounted.ifPresent(keys -> dropped.removeAll(keys.values().keySet()));
         // The listeners that follow from KAFKA_ADVERTISED_LISTENERS have no place, since nobody has set them.
         dropped.removeAll(ofProcess.places().keySet());
         dropped.removeAll(set.keySet());
         listen.ifPresent(address -> dropped.remove("listeners"));
-        return new Sources(
-                builder.given(ofProcess),
-                fallback.only(dropped),
-                fallback.values().getOrDefault("listeners", ""));
+        builder.given(ofProcess);
+        String advertised = ofProcess.values().getOrDefault("advertised.listeners", "");
+        if (!isOpen(fallback)
+                && !ofProcess.places().containsKey("listeners")
+                && !advertised.isBlank()
+                && NodeDefaults.areLoopback(advertised)) {
+            builder.set("listeners", advertised);
+        }
+        return new Sources(builder, fallback.only(dropped), fallback.values().getOrDefault("listeners", ""));
+    }
+
+    private static boolean isOpen(GivenKeys keys) {
+        return keys.values().containsKey("listeners")
+                && !NodeDefaults.areLoopback(keys.values().get("listeners"));
     }
 
     /** True if these keys need no addresses from the image. Keys with {@code process.roles} describe a whole node. */

@@ -62,6 +62,13 @@ class ProgramTest {
     }
 
     @Test
+    void theReadyLineTellsIfOtherMachinesCanConnect() {
+        run(this::serve, "start", "--set", "listeners=PLAINTEXT://:19092");
+
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains(", listening on all interfaces, data in ");
+    }
+
+    @Test
     void withJsonStandardOutputHasOnlyTheAddresses() {
         run(this::serve, "start", "--json");
 

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.config.FormatSettings;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -53,7 +55,59 @@ class StartOptionsTest {
         assertThatThrownBy(() -> alone.settings(Map.of()))
                 .isInstanceOf(SettingsException.class)
                 .hasMessage(file + " sets no key that Ottla knows; restore the file, or start without --config");
-        assertThat(withData.settings(Map.of()).storage().logDirs()).containsExactly(folder);
+        assertThatThrownBy(() -> withData.settings(Map.of())).hasMessageContaining("sets no key");
+        assertThatThrownBy(() -> byFile(file, Map.of("num.partitions", "3"))).hasMessageContaining("sets no key");
+        assertThat(byFile(file, Map.of("log.dirs", folder.toString())).storage().logDirs())
+                .containsExactly(folder);
+    }
+
+    private static Settings byFile(Path file, Map<String, String> set) {
+        return new StartOptions(Optional.of(file), Optional.empty(), Optional.empty(), Optional.empty(), set)
+                .settings(Map.of());
+    }
+
+    private static String boundHost(Settings settings) {
+        return settings.network().listeners().getFirst().host();
+    }
+
+    @Test
+    void aFileChangesOnlyTheKeysThatItNames() throws IOException {
+        Path file = file("server.properties", "num.partitions=3\n");
+        Map<String, String> expected =
+                new HashMap<>(Settings.builder().build().configs().given());
+        expected.put("num.partitions", "3");
+
+        assertThat(byFile(file, Map.of()).configs().given()).isEqualTo(expected);
+        assertThat(FormatSettings.read(file).logDirs())
+                .containsExactly(Path.of("data").toAbsolutePath());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "process.roles=broker\ncontroller.quorum.voters=2@two:9093",
+                "advertised.listeners=PLAINTEXT://one:9092"
+            })
+    void aNodeThatOtherMachinesMustReachListensOnAllInterfaces(String text) throws IOException {
+        assertThat(boundHost(byFile(file("server.properties", text), Map.of()))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "KAFKA_NUM_PARTITIONS=3",
+                "KAFKA_PROCESS_ROLES=broker,controller",
+                "KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://localhost:9092"
+            })
+    void variablesOpenASingleNodeOnlyInAnImage(String variable) throws IOException {
+        Map<String, String> variables = Map.of(variable.split("=", 2)[0], variable.split("=", 2)[1]);
+        Path ofImage = file("image", "listeners=PLAINTEXT://:9092,CONTROLLER://:9093\n");
+
+        assertThat(boundHost(options(Optional.empty(), ofImage, Map.of()).settings(variables)))
+                .isEmpty();
+        assertThat(boundHost(
+                        options(Optional.empty(), file("none", ""), Map.of()).settings(variables)))
+                .isEqualTo("localhost");
     }
 
     @Test
