@@ -59,7 +59,7 @@ GROUPS = [
     Group("transactions", "compat.transactions.*"),
     Group("streams", "compat.streams.*"),
     Group("groups", "compat.groups.* compat.share.*"),
-    Group("power-cuts", "crash.PowerCut formats.LeftJournal", before=(".ci/with-release", RELEASE_WITHOUT_JOURNAL)),
+    Group("power-cuts", "crash.PowerCut* formats.LeftJournal", before=(".ci/with-release", RELEASE_WITHOUT_JOURNAL)),
     Group("folders", "compat.formats.* compat.disk.* compat.crash.* compat.budget.*"),
     Group("tools", "compat.tools.*"),
     Group("bucket", "compat.tier.* ottla.s3.*"),

@@ -38,21 +38,33 @@ public final class Clients {
     private Clients() {}
 
     public static Admin admin(Target target) {
-        return Admin.create(Map.of("bootstrap.servers", target.bootstrap()));
+        return admin(target.bootstrap());
+    }
+
+    public static Admin admin(String bootstrap) {
+        return Admin.create(Map.of("bootstrap.servers", bootstrap));
     }
 
     /** A producer of strings with the client's own defaults: idempotent, acks=all, five requests in flight. */
     public static Producer<String, String> producer(Target target, Map<String, Object> settings) {
+        return producer(target.bootstrap(), settings);
+    }
+
+    public static Producer<String, String> producer(String bootstrap, Map<String, Object> settings) {
         Map<String, Object> all = new HashMap<>(settings);
-        all.put("bootstrap.servers", target.bootstrap());
+        all.put("bootstrap.servers", bootstrap);
         all.putIfAbsent("max.block.ms", 20_000);
         return new KafkaProducer<>(all, new StringSerializer(), new StringSerializer());
     }
 
     /** A consumer of strings without a group, for {@code assign}. */
     public static Consumer<String, String> consumer(Target target, Map<String, Object> settings) {
+        return consumer(target.bootstrap(), settings);
+    }
+
+    public static Consumer<String, String> consumer(String bootstrap, Map<String, Object> settings) {
         Map<String, Object> all = new HashMap<>(settings);
-        all.put("bootstrap.servers", target.bootstrap());
+        all.put("bootstrap.servers", bootstrap);
         all.putIfAbsent("auto.offset.reset", "none");
         all.putIfAbsent("default.api.timeout.ms", 20_000);
         return new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer());

@@ -3,7 +3,6 @@ package io.ottla.compat.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.clients.Clients;
-import io.ottla.compat.process.Target;
 import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,12 +25,23 @@ import org.apache.kafka.common.TopicPartition;
  */
 record Confirmed(Set<String> records, long offset, Set<String> transactions) {
 
-    List<String> lostRecords(Target node) {
-        return missing(records, keys(node, ConfirmedLoad.RECORDS));
+    void assertAllAreKept(String bootstrap) {
+        assertThat(lostRecords(bootstrap)).as("lost records").isEmpty();
+        assertThat(lostCommits(bootstrap)).as("lost commits of offsets").isZero();
+        assertThat(lostTransactions(bootstrap)).as("lost transactions").isEmpty();
     }
 
-    long lostCommits(Target node) {
-        try (Admin admin = Clients.admin(node)) {
+    @Override
+    public String toString() {
+        return records.size() + " records, " + offset + " commits of offsets, " + transactions.size() + " transactions";
+    }
+
+    List<String> lostRecords(String bootstrap) {
+        return missing(records, keys(bootstrap, ConfirmedLoad.RECORDS));
+    }
+
+    private long lostCommits(String bootstrap) {
+        try (Admin admin = Clients.admin(bootstrap)) {
             OffsetAndMetadata found = Clients.ask(() ->
                             admin.listConsumerGroupOffsets(ConfirmedLoad.GROUP).partitionsToOffsetAndMetadata())
                     .get(ConfirmedLoad.RECORDS.getFirst());
@@ -40,12 +50,12 @@ record Confirmed(Set<String> records, long offset, Set<String> transactions) {
     }
 
     /** Ends the open transaction. Fails if an aborted one shows, or only a part of one. */
-    List<String> lostTransactions(Target node) {
-        try (Producer<String, String> successor = Clients.producer(node, ConfirmedLoad.TRANSACTIONAL)) {
+    private List<String> lostTransactions(String bootstrap) {
+        try (Producer<String, String> successor = Clients.producer(bootstrap, ConfirmedLoad.TRANSACTIONAL)) {
             successor.initTransactions();
         }
-        List<String> first = keys(node, List.of(ConfirmedLoad.PAIR.getFirst()));
-        assertThat(keys(node, List.of(ConfirmedLoad.PAIR.getLast())))
+        List<String> first = keys(bootstrap, List.of(ConfirmedLoad.PAIR.getFirst()));
+        assertThat(keys(bootstrap, List.of(ConfirmedLoad.PAIR.getLast())))
                 .isEqualTo(first)
                 .doesNotContain(ConfirmedLoad.ABORTED);
         return missing(transactions, first);
@@ -57,11 +67,11 @@ record Confirmed(Set<String> records, long offset, Set<String> transactions) {
         return expected.stream().filter(key -> !distinct.contains(key)).sorted().toList();
     }
 
-    private static List<String> keys(Target node, List<TopicPartition> partitions) {
+    private static List<String> keys(String bootstrap, List<TopicPartition> partitions) {
         List<String> keys = new ArrayList<>();
-        try (Consumer<String, String> uncommitted = Clients.consumer(node, Map.of());
-                Consumer<String, String> reader =
-                        Clients.consumer(node, Map.of("isolation.level", "read_committed", "fetch.max.wait.ms", 50))) {
+        try (Consumer<String, String> uncommitted = Clients.consumer(bootstrap, Map.of());
+                Consumer<String, String> reader = Clients.consumer(
+                        bootstrap, Map.of("isolation.level", "read_committed", "fetch.max.wait.ms", 50))) {
             Map<TopicPartition, Long> ends = uncommitted.endOffsets(partitions, ConfirmedLoad.PATIENCE);
             reader.assign(partitions);
             partitions.forEach(partition -> reader.seek(partition, 0));

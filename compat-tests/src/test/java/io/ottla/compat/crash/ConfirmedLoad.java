@@ -1,7 +1,6 @@
 package io.ottla.compat.crash;
 
 import io.ottla.compat.clients.Clients;
-import io.ottla.compat.process.Target;
 import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,10 +54,10 @@ final class ConfirmedLoad {
     }
 
     /** Starts new clients, and returns when each kind of work has had so many acknowledgements. They go on. */
-    void start(Target node, int writes) {
-        Producer<String, String> plain = Clients.producer(node, Map.of("linger.ms", 0));
-        Producer<String, String> transactional = Clients.producer(node, TRANSACTIONAL);
-        Admin admin = Clients.admin(node);
+    void start(String bootstrap, int writes) {
+        Producer<String, String> plain = Clients.producer(bootstrap, Map.of("linger.ms", 0));
+        Producer<String, String> transactional = Clients.producer(bootstrap, TRANSACTIONAL);
+        Admin admin = Clients.admin(bootstrap);
         ExecutorService threads = Executors.newCachedThreadPool();
         endings.add(() -> {
             threads.shutdownNow();

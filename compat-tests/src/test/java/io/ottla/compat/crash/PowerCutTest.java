@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.ProcessCluster;
-import io.ottla.compat.process.Target;
 import io.ottla.testkit.Await;
 import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.SmallDisk;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Cuts the power of three nodes under load. Each has ext4 on a loop device. The nodes are frozen, the devices are copied
@@ -53,51 +55,41 @@ class PowerCutTest {
         load.stop();
     }
 
-    @Test
-    void withTheSettingNothingAcknowledgedIsLost(TestReporter reporter) throws Exception {
-        Target node = found(1);
+    @ParameterizedTest
+    @CsvSource({"ottla.defaults, ottla", "log.flush.interval.messages, 1"})
+    void nothingAcknowledgedIsLost(String key, String value, TestReporter reporter) throws Exception {
+        String bootstrap = found(key, value);
         for (int cut = 1; cut <= CUTS; cut++) {
             Confirmed confirmed = cutUnderLoad();
-            cluster.nodes()
-                    .forEach(one -> assertThat(one.dataFolder().resolve("ottla-journal"))
-                            .isDirectory());
+            // By default, only leaders need the journal.
+            assertThat(cluster.nodes())
+                    .anyMatch(one -> Files.isDirectory(one.dataFolder().resolve("ottla-journal")));
             startAll();
 
-            assertThat(confirmed.lostRecords(node))
-                    .as("records lost by cut " + cut)
-                    .isEmpty();
-            assertThat(confirmed.lostCommits(node))
-                    .as("commits of offsets lost by cut " + cut)
-                    .isZero();
-            assertThat(confirmed.lostTransactions(node))
-                    .as("transactions lost by cut " + cut)
-                    .isEmpty();
-            reporter.publishEntry(
-                    "kept after cut " + cut,
-                    confirmed.records().size() + " records, " + confirmed.offset() + " commits of offsets, "
-                            + confirmed.transactions().size() + " transactions");
+            confirmed.assertAllAreKept(bootstrap);
+            reporter.publishEntry("kept after cut " + cut, confirmed.toString());
         }
     }
 
     @Test
-    void withoutTheSettingRecordsAreLost(TestReporter reporter) throws Exception {
-        Target node = found(Long.MAX_VALUE);
+    void withKafkasDefaultsRecordsAreLost(TestReporter reporter) throws Exception {
+        String bootstrap = found("ottla.defaults", "kafka");
         int lost = 0;
         for (int cut = 1; cut <= CUTS_FOR_A_LOSS && lost == 0; cut++) {
             Confirmed confirmed = cutUnderLoad();
             startAll();
-            lost = confirmed.lostRecords(node).size();
+            lost = confirmed.lostRecords(bootstrap).size();
             reporter.publishEntry(
                     "lost by cut " + cut, lost + " of " + confirmed.records().size() + " records");
         }
         assertThat(lost).isPositive();
     }
 
-    /** Starts the cluster, creates the topics, and returns a node. */
-    private Target found(long flushMessages) throws IOException {
+    /** Starts the cluster, creates the topics, and returns the address of a node. */
+    private String found(String key, String value) throws IOException {
         cluster = ProcessCluster.in(folder)
                 .replicated()
-                .set("log.flush.interval.messages", Long.toString(flushMessages))
+                .set(key, value)
                 // Under this small load, the journal's files are still used again, and segments roll.
                 .set("ottla.journal.max.bytes", "1048576")
                 .set("log.segment.bytes", "1048576")
@@ -113,7 +105,7 @@ class PowerCutTest {
         for (List<TopicPartition> topic : List.of(ConfirmedLoad.RECORDS, ConfirmedLoad.PAIR)) {
             Clients.createTopic(cluster.node(1), topic.getFirst().topic(), topic.size(), Map.of());
         }
-        return cluster.node(1);
+        return cluster.node(1).bootstrap();
     }
 
     /** Returns when all replicas are in sync. */
@@ -132,7 +124,7 @@ class PowerCutTest {
     }
 
     private Confirmed cutUnderLoad() throws IOException, InterruptedException {
-        load.start(cluster.node(1), 20 + random.nextInt(60));
+        load.start(cluster.node(1).bootstrap(), 20 + random.nextInt(60));
         List<String> freeze = new ArrayList<>(List.of("kill", "-STOP"));
         cluster.nodes().forEach(node -> freeze.add(Long.toString(node.pid())));
         assertThat(new ProcessBuilder(freeze).start().waitFor()).isZero();

@@ -139,6 +139,10 @@ public final class BrokerConfigs {
      */
     public ConfigValues topicValues(Map<String, String> overrides) {
         Map<String, Object> values = values(ConfigDefinitions.topic(), topicDefaults(), overrides);
+        String flushes = given.get(OttlaConfigKeys.ACKS_ALL_FLUSH);
+        if (flushes != null && overrides.get(OttlaConfigKeys.ACKS_ALL_FLUSH) == null) {
+            values.put(OttlaConfigKeys.ACKS_ALL_FLUSH, Boolean.parseBoolean(flushes.strip()));
+        }
         if ((Long) values.get(OttlaConfigKeys.DELIVERY_DELAY_MS) > 0) {
             // A producer's timestamp could skip the delay, or block the partition.
             values.put("message.timestamp.type", "LogAppendTime");

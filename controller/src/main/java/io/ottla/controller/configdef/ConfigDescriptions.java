@@ -82,8 +82,19 @@ public final class ConfigDescriptions {
      * @param overrides the topic's own configurations
      */
     public List<ConfigDescription> ofTopic(Map<String, String> overrides) {
+        return ofTopic(overrides, List.of());
+    }
+
+    /**
+     * Like {@link #ofTopic(Map)}. A client that names {@code ottla.acks.all.flush.enable} also gets the broker's default
+     * for it. Other clients do not, since tools such as MirrorMaker would copy the key to Kafka.
+     */
+    public List<ConfigDescription> ofTopic(Map<String, String> overrides, List<String> named) {
         ConfigValues values = broker.topicValues(overrides);
-        return visibleKeys(ConfigDefinitions.topic(), overrides)
+        boolean showsFlush = named.contains(OttlaConfigKeys.ACKS_ALL_FLUSH);
+        return ConfigDefinitions.topic().keys().stream()
+                .filter(key ->
+                        isVisible(key, overrides) || (showsFlush && key.name().equals(OttlaConfigKeys.ACKS_ALL_FLUSH)))
                 .map(key -> {
                     List<ConfigDescription.Synonym> defaults = BrokerConfigs.brokerKeyOfTopic(key.name())
                             .map(name -> broker.synonyms(name, key.sensitive()))

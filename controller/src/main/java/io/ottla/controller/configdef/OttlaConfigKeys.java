@@ -21,6 +21,12 @@ public final class OttlaConfigKeys {
     /** Of a topic, a boolean: whether DeleteTopics and DeleteRecords are refused. */
     public static final String DELETION_PROTECTION = "ottla.deletion.protection.enabled";
 
+    /**
+     * Of a topic, a boolean: whether {@code acks=all} waits for the leader's fsync. Brokers have its default under the
+     * same name.
+     */
+    public static final String ACKS_ALL_FLUSH = "ottla.acks.all.flush.enable";
+
     /** The beginning of all keys of mirrors, of topics and of brokers. */
     public static final String OF_MIRRORS = "ottla.mirror.";
     /** Of a topic that is or was a mirror: where its records come from. See {@link TopicMirror}. */
@@ -65,6 +71,7 @@ public final class OttlaConfigKeys {
         return new ConfigKey[] {
             duration(DELIVERY_DELAY_MS, ConfigType.LONG, 0L),
             key(DELETION_PROTECTION, ConfigType.BOOLEAN, false, ConfigRule.ANY),
+            key(ACKS_ALL_FLUSH, ConfigType.BOOLEAN, false, ConfigRule.ANY),
             validation(KEY_VALIDATION),
             validation(VALUE_VALIDATION),
             key(MIRROR_SOURCE, ConfigType.STRING, "", ConfigRule.ANY),

@@ -86,6 +86,7 @@ final class OttlaKeys {
 
     private static final Set<String> ALL = Set.of(
             SafeDefaults.KEY,
+            OttlaConfigKeys.ACKS_ALL_FLUSH,
             JOURNAL_MAX_BYTES,
             SHARDS,
             ExpectedBrokers.KEY,

@@ -27,6 +27,10 @@ public final class SafeDefaults {
 
     private static final Row[] ROWS = {
         // Records on disk
+        new Row(
+                "ottla.acks.all.flush.enable",
+                "true",
+                "A record with acks=all survives a power failure of all nodes, and waits for the leader's fsync"),
 
         // Replicas
         new Row(

@@ -14,6 +14,7 @@ import io.ottla.controller.configdef.ConfigKey;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.configdef.GroupDefaultsCheck;
 import io.ottla.controller.configdef.InvalidConfigException;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.decide.ExpectedBrokers;
 import io.ottla.controller.image.AutoMinInSync;
 import java.util.ArrayList;
@@ -206,6 +207,7 @@ final class SettingsReader {
         OttlaKeys.journalBytesMax(given);
         OttlaKeys.stateBytesMax(given);
         OttlaKeys.accountsTraffic(given);
+        OttlaKeys.flag(given, OttlaConfigKeys.ACKS_ALL_FLUSH, false);
         int metricsSeriesMax = OttlaKeys.metricsSeriesMax(given);
         GroupCoordinatorSettings groups = GroupCoordinatorSettings.of(values, given);
         TransactionCoordinatorSettings transactions = TransactionCoordinatorSettings.of(values, given);

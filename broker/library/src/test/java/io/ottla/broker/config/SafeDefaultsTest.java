@@ -1,16 +1,49 @@
 package io.ottla.broker.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Which nodes get Ottla's defaults, and which Kafka's. The effect of each default is tested with its feature. */
 class SafeDefaultsTest {
+
+    private static final String FLUSH = "ottla.acks.all.flush.enable";
+
+    @Test
+    void aNodeHasOttlasDefaultsUnlessItsSettingsHaveTheKey() {
+        assertThat(keysOf(Settings.builder())).containsEntry(FLUSH, "true");
+        assertThat(keysOf(Settings.builder().set(FLUSH, "false"))).containsEntry(FLUSH, "false");
+    }
+
+    @Test
+    void theSwitchLeavesThemAllOut() {
+        assertThat(keysOf(Settings.builder().set("ottla.defaults", "kafka")).keySet())
+                .doesNotContainAnyElementsOf(SafeDefaults.inForce(Map.of()).stream()
+                        .map(SafeDefaults.Row::key)
+                        .toList());
+    }
+
+    @Test
+    void aBrokerOnTemporaryDataHasKafkasUnlessItAsks() {
+        assertThat(keysOf(Settings.builder().temporaryData())).doesNotContainKey(FLUSH);
+        assertThat(keysOf(Settings.builder().temporaryData().set("ottla.defaults", "ottla")))
+                .containsEntry(FLUSH, "true");
+    }
 
     @Test
     void anUnknownChoiceStopsTheStart() {
         assertThatThrownBy(Settings.builder().set("ottla.defaults", "kafak")::build)
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContainingAll("ottla.defaults", "kafak", "ottla or kafka");
+    }
+
+    private static Map<String, String> keysOf(Settings.Builder builder) {
+        Settings settings = builder.build();
+        if (settings.storage().deleteOnClose()) {
+            assertThat(settings.storage().metadataLogDir().toFile().delete()).isTrue();
+        }
+        return settings.configs().given();
     }
 }

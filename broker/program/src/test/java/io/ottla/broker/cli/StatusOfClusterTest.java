@@ -85,6 +85,18 @@ class StatusOfClusterTest {
     }
 
     @Test
+    void byDefaultAPowerFailureLosesNothingUnlessATopicTurnsTheWaitOff() throws Exception {
+        try (OttlaCluster cluster =
+                OttlaCluster.start(List.of(0, 0, 0), (id, settings) -> settings.set("ottla.defaults", "ottla"))) {
+            create(cluster, new NewTopic("plain", 1, (short) 3));
+            StatusRun.until(0, "loses nothing", cluster.bootstrapServers(), ANY_DISK);
+
+            create(cluster, new NewTopic("rash", 1, (short) 3).configs(Map.of("ottla.acks.all.flush.enable", "false")));
+            StatusRun.until(0, "records of 1 topic: rash", cluster.bootstrapServers(), ANY_DISK);
+        }
+    }
+
+    @Test
     void aNodeThatHangsIsNamedEvenIfItIsAskedFirst() throws Exception {
         try (OttlaCluster cluster = OttlaCluster.start(3)) {
             cluster.control().broker(1).isolate();

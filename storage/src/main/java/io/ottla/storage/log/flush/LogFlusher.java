@@ -34,6 +34,9 @@ public final class LogFlusher {
     /** A flush is due while the recovery point is below this offset. */
     private long demandedOffset;
 
+    /** Acknowledgements wait while the recovery point is below this offset. It may lie among the staged records. */
+    private long awaitedOffset;
+
     private long lastFlushMs;
     private long generation;
     private long runningDecidedOffset;
@@ -123,6 +126,7 @@ public final class LogFlusher {
         decidedOffset = Math.min(decidedOffset, decidedAsOf(endOffset));
         decidedWhenRolled = decidedOffset;
         demandedOffset = Math.min(demandedOffset, endOffset);
+        awaitedOffset = Math.min(awaitedOffset, recoveryPoint);
         generation++;
         log.checkOffsets(recoveryPoint);
     }
@@ -140,11 +144,23 @@ public final class LogFlusher {
         demandedOffset = Math.max(demandedOffset, offset);
     }
 
+    void await(long offset) {
+        awaitedOffset = Math.max(awaitedOffset, offset);
+    }
+
+    boolean isOwed() {
+        return recoveryPoint < awaitedOffset;
+    }
+
+    boolean isAwaited() {
+        return isOwed() || log.config().flushes().isAwaited();
+    }
+
     private int stepSegments() {
         return Math.clamp(log.environment.files().budget().filesMax() / FILES_PER_STEP_SEGMENT, 1, STEP_SEGMENTS_MAX);
     }
 
-    /** Begins a flush if {@code flush.messages} or {@code flush.ms} asks for one, or if a segment was closed. */
+    /** Begins a flush if the settings or a caller ask for one, or if a segment was closed. */
     Optional<FlushTask> due(long nowMs) throws IOException {
         if (recoveryPoint >= log.logEndOffset()) {
             lastFlushMs = nowMs;
@@ -160,7 +176,7 @@ public final class LogFlusher {
         boolean enough =
                 log.logEndOffset() - recoveryPoint >= log.config().flushes().messages();
         boolean overdue = nowMs - lastFlushMs >= log.config().flushes().ms();
-        if (enough || overdue || recoveryPoint < demandedOffset) {
+        if (enough || overdue || recoveryPoint < demandedOffset || isOwed()) {
             Optional<FlushTask> begun = begin(log.logEndOffset());
             lastFlushMs = nowMs;
             return begun;
@@ -210,7 +226,7 @@ public final class LogFlusher {
             for (int i = first; i < log.segments.count() && isBefore(upToOffset, i, growing); i++) {
                 LogSegment segment = log.segments.get(i);
                 files.add(segment.pinLog());
-                if (log.config().flushes().isAwaited()) {
+                if (isAwaited()) {
                     new AwaitedSegment(segment).beginFlush();
                 }
                 if (segment != growing) {
@@ -234,11 +250,7 @@ public final class LogFlusher {
         runningDecidedOffset = decidedBefore(upToOffset);
         FlushTask task = new FlushTask(log.environment.disk(), names, files, upToOffset, generation);
         running = task;
-        offerJournal(
-                task,
-                growing != null
-                        && upToOffset == log.logEndOffset()
-                        && log.config().flushes().isAwaited());
+        offerJournal(task, growing != null && upToOffset == log.logEndOffset() && isAwaited());
         return task;
     }
 

@@ -18,8 +18,8 @@ public final class LogFlushes {
     }
 
     /**
-     * Begins a flush if one is due. A flush is due when a segment was closed, or when {@code flush.messages} or {@code
-     * flush.ms} asks for it. The caller runs the flush on another thread and then calls {@link #complete}.
+     * Begins a flush if one is due. A flush is due when a segment was closed, or when {@code flush.messages}, {@code
+     * flush.ms} or a caller asks for it. The caller runs the flush on another thread and then calls {@link #complete}.
      */
     public Optional<FlushTask> due(long nowMs) {
         return log.isTruncating() ? Optional.empty() : guard.runRepeatable("flushing", () -> flusher.due(nowMs));
@@ -38,6 +38,24 @@ public final class LogFlushes {
         long endOffset = Math.min(offset, log.logEndOffset());
         flusher.demand(endOffset);
         return flusher.recoveryPoint() >= endOffset;
+    }
+
+    /**
+     * Like {@link #demand}, for records whose acknowledgement waits for the flush. Such flushes may share the journal's
+     * fsync. The records may still be staged. A truncation ends the wait.
+     */
+    public void await(long offset) {
+        flusher.await(offset);
+    }
+
+    /** True until the records that were passed to {@link #await} are on disk. */
+    public boolean isOwed() {
+        return flusher.isOwed();
+    }
+
+    /** True if acknowledgements may wait for the next flush: it {@link #isOwed}, or the log has {@code flush.messages}. */
+    public boolean isAwaited() {
+        return flusher.isAwaited();
     }
 
     /** Ends a flush that has run, and moves the recovery point. */

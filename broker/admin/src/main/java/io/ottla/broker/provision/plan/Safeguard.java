@@ -36,6 +36,7 @@ record Safeguard(BiPredicate<Object, Object> weakening, String effect) {
             guard("cleanup.policy", Safeguard::otherPolicies, "changes the records that are kept"),
             guard("min.insync.replicas", Safeguard::lowered, LOSES),
             guard("flush.messages", Safeguard::raised, LOSES),
+            guard(OttlaConfigKeys.ACKS_ALL_FLUSH, TURNED_OFF, LOSES),
             guard("flush.ms", Safeguard::raised, LOSES),
             guard("unclean.leader.election.enable", TURNED_ON, LOSES),
             guard("message.timestamp.type", along("LogAppendTime", "CreateTime"), MISDATES),

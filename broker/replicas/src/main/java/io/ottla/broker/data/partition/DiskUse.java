@@ -4,7 +4,7 @@ package io.ottla.broker.data.partition;
 enum DiskUse {
     /** A write to the page cache. */
     WRITE("a write", 10, 1_000),
-    /** A flush that {@code flush.messages} asks for. */
+    /** A flush that acknowledgements wait for. */
     SYNC("a flush", 100, 1_000),
     /** A read of records that are not in the page cache. */
     READ("a read", 1_000, 5_000);

@@ -28,6 +28,11 @@ import org.slf4j.LoggerFactory;
  * that arrive together as one burst. At the end of the burst, {@link #writeStaged} writes all staged batches in one
  * call, and {@link #settle} moves the high watermark and answers the producers. Until then readers do not see the
  * records.
+ *
+ * <p>With {@code ottla.acks.all.flush.enable}, a batch with {@code acks=all} is committed only once it is on this
+ * leader's disk too. Followers copy it during the fsync, and need none of their own: after a power failure, the election
+ * compares the logs. The high watermark waits as well, so that no group commits an offset which a power failure could
+ * give to another record.
  */
 public final class Partition {
     static final short ACKS_ALL = -1;
@@ -56,6 +61,9 @@ public final class Partition {
     private long toldLackedOffset;
 
     private long epochStartOffset;
+
+    /** True once the high watermark has waited for a flush. */
+    private boolean hasAwaitedDisk;
 
     private int ledEpoch = Integer.MIN_VALUE;
     private Consumer<Partition> onNoRoom = partition -> {};
@@ -229,6 +237,8 @@ public final class Partition {
             toldLackedOffset = 0;
             epochStartOffset = log.logEndOffset();
             log.epochs().assign(ledEpoch, epochStartOffset);
+            // The former leader may not have flushed these records, and their producers will retry them here.
+            awaitDisk(epochStartOffset);
         } else if (newEpoch) {
             fail(ErrorCode.NOT_LEADER_OR_FOLLOWER);
         }
@@ -259,6 +269,9 @@ public final class Partition {
         log = moved;
         log.updateHighWatermark(highWatermark);
         acknowledgements.lowerPassedOffset(log);
+        if (leadership.leads()) {
+            awaitDisk(log.logEndOffset());
+        }
     }
 
     void configure(TopicSettings changed) {
@@ -303,7 +316,16 @@ public final class Partition {
 
     /** Like {@link #awaitCommit}, with the staged records. The reply has the {@link #lowWatermark}. */
     void awaitCommitOfStaged(Consumer<AppendReply> to) {
+        awaitDisk(log.stagedEndOffset());
         acknowledgements.awaitCommit(log.stagedEndOffset(), lowWatermark(), to);
+    }
+
+    /** Commits the records below {@code endOffset} only after the leader's fsync, unless the topic turns that off. */
+    public void awaitDisk(long endOffset) {
+        if (settings.flushesForAcksAll() && endOffset > log.highWatermark()) {
+            hasAwaitedDisk = true;
+            log.flushes().await(endOffset);
+        }
     }
 
     /**
@@ -382,6 +404,9 @@ public final class Partition {
         if (staged instanceof StageResult.Placed placed) {
             probe.appended(name.topic(), batch, start);
             leaderBytes.addAndGet(batch.limit() - start);
+            if (acks == ACKS_ALL) {
+                awaitDisk(placed.lastOffset() + 1);
+            }
             acknowledgements.await(placed, acks, to);
         } else {
             to.accept(refuse(staged.error(), batch.remaining()).withReasonOf(staged));
@@ -426,9 +451,9 @@ public final class Partition {
         acknowledgements.failBeyond(log.logEndOffset());
     }
 
-    /** True if the topic's {@code flush.messages} makes acknowledgements wait for an fsync. */
+    /** True if acknowledgements wait for this replica's fsyncs, or have done so and will again when it leads. */
     boolean flushesBeforeAcks() {
-        return settings.log().flushes().isAwaited();
+        return settings.log().flushes().isAwaited() || (hasAwaitedDisk && settings.flushesForAcksAll());
     }
 
     /**
@@ -468,9 +493,10 @@ public final class Partition {
         long passedOffset = acknowledgements.computePassedOffset(
                 log, settings.log().flushes().messages());
         long before = log.highWatermark();
+        long limit = log.flushes().isOwed() ? Math.min(passedOffset, log.recoveryPoint()) : passedOffset;
         long reached = replication == null
-                ? Math.max(before, passedOffset)
-                : replication.highWatermark(before, passedOffset, settings.minInSyncReplicas(), steadyMs);
+                ? Math.max(before, limit)
+                : replication.highWatermark(before, limit, settings.minInSyncReplicas(), steadyMs);
         long after = log.updateHighWatermark(reached);
         Invariant.check(after >= before, "a leader's high watermark never falls", after, before);
         return after > before;

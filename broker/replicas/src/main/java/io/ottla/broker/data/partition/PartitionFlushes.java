@@ -72,6 +72,7 @@ final class PartitionFlushes {
         final FlushTask task;
         private final Partition partition;
         private final Folder folder;
+        private final boolean isAwaited;
         private long beganMs;
         private long endedMs;
 
@@ -79,6 +80,7 @@ final class PartitionFlushes {
             this.partition = partition;
             this.task = task;
             this.folder = folderOf(partition);
+            this.isAwaited = partition.log().flushes().isAwaited();
         }
 
         void noteBegun() {
@@ -199,7 +201,7 @@ final class PartitionFlushes {
             table.failures().failed(partition, failure.get(), turn);
         } else if (table.online(partition.name()) == partition) {
             partition.log().flushes().complete(task);
-            if (partition.flushesBeforeAcks()) {
+            if (flush.isAwaited) {
                 table.writes().paces().took(partition, DiskUse.SYNC, 0, flush.beganMs, flush.endedMs, turn);
                 table.writes().paces().waits(partition, DiskUse.SYNC, turn);
             }

@@ -473,7 +473,7 @@ public final class PartitionTable {
 
     /** Flushes a log in the background if a segment was closed, or if the topic's settings ask for it. */
     public void flushIfDue(Partition partition, ShardTurn turn) {
-        (partition.flushesBeforeAcks() ? awaitedFlushes : flushes).flushIfDue(partition, turn);
+        (partition.log().flushes().isAwaited() ? awaitedFlushes : flushes).flushIfDue(partition, turn);
     }
 
     /** Runs {@code task} when the running writes and flushes that acknowledgements wait for have ended. */

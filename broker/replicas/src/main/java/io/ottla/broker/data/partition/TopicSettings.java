@@ -23,6 +23,7 @@ import java.util.Set;
  * @param log the settings of the partitions' logs
  * @param batches the rules for batches that clients send
  * @param minInSyncReplicas {@code min.insync.replicas}
+ * @param flushesForAcksAll {@code ottla.acks.all.flush.enable}
  * @param acceptsLoss {@code unclean.leader.election.enable}
  * @param isProtected {@code ottla.deletion.protection.enabled}
  * @param deliveryDelayMs {@code ottla.delivery.delay.ms}; 0 for a topic that delivers at once
@@ -34,6 +35,7 @@ public record TopicSettings(
         LogConfig log,
         BatchRules batches,
         int minInSyncReplicas,
+        boolean flushesForAcksAll,
         boolean acceptsLoss,
         boolean isProtected,
         long deliveryDelayMs,
@@ -61,6 +63,7 @@ public record TopicSettings(
                 log(values),
                 batches(values),
                 values.intValue("min.insync.replicas"),
+                values.booleanValue(OttlaConfigKeys.ACKS_ALL_FLUSH),
                 values.booleanValue("unclean.leader.election.enable"),
                 values.booleanValue(OttlaConfigKeys.DELETION_PROTECTION),
                 values.longValue(OttlaConfigKeys.DELIVERY_DELAY_MS),
@@ -75,7 +78,16 @@ public record TopicSettings(
 
     TopicSettings withMinInSyncReplicas(int replicas) {
         return new TopicSettings(
-                log, batches, replicas, acceptsLoss, isProtected, deliveryDelayMs, throttledLeaders, schemas, mirror);
+                log,
+                batches,
+                replicas,
+                flushesForAcksAll,
+                acceptsLoss,
+                isProtected,
+                deliveryDelayMs,
+                throttledLeaders,
+                schemas,
+                mirror);
     }
 
     /** True for a mirror before its promotion. */

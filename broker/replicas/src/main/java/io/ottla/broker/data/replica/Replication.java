@@ -244,7 +244,7 @@ public final class Replication {
      * The next high watermark after {@code current}. It never falls. It does not rise while too few replicas are in
      * sync.
      *
-     * @param logEndOffset the end of the leader's log. Records that wait for {@code flush.messages} do not count
+     * @param logEndOffset the end of the leader's log. Records that wait for the leader's fsync do not count
      */
     public long highWatermark(long current, long logEndOffset, int minInSync, long nowMs) {
         if (!isInSyncEnough(minInSync)) {

@@ -28,6 +28,7 @@ import io.ottla.wire.message.DescribeConfigsResponse.DescribeConfigsSynonym;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -123,8 +124,10 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest,
     }
 
     private static List<ConfigDescription> ofTopic(
-            TopicImage topic, ClusterImage image, ConfigDescriptions descriptions) {
-        List<ConfigDescription> configs = descriptions.ofTopic(image.configs().ofTopic(topic.name()));
+            TopicImage topic, ClusterImage image, ConfigDescriptions descriptions, DescribeConfigsResource asked) {
+        List<ConfigDescription> configs = descriptions.ofTopic(
+                image.configs().ofTopic(topic.name()),
+                Objects.requireNonNullElse(asked.configurationKeys(), List.of()));
         return AutoMinInSync.raisesAll(image, topic) ? ConfigDescriptions.withRaisedMinInSync(configs) : configs;
     }
 
@@ -145,7 +148,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest,
                         : described(
                                 request,
                                 resource,
-                                ofTopic(image.topics().topic(name), image, descriptions),
+                                ofTopic(image.topics().topic(name), image, descriptions, resource),
                                 ConfigDefinitions.topic()::documentation);
             }
             case BROKER -> describeBroker(request, resource, descriptions);

@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * Tells which acknowledged records a power failure of all nodes may lose.
  *
- * @param unflushedTopics the topics that are known to lack {@code flush.messages=1} on some broker, sorted
+ * @param unflushedTopics the topics for which some broker is known to acknowledge {@code acks=all} before an fsync,
+ *     sorted
  * @param unflushedBrokers the brokers whose default is the cause for some of them, sorted
  * @param isComplete true if all topics and all brokers were seen
  */

@@ -112,7 +112,7 @@ final class AcceptedLosses {
         if (harmed.values().stream().anyMatch(ofNode -> ofNode.get(placeOf(batch)) == Harm.DAMAGE)) {
             return Optional.of(Excuse.LAST_COPY_DAMAGED);
         }
-        boolean wasFlushed = cluster.plan().has(ClusterPlan.Trait.FLUSHES)
+        boolean wasFlushed = cluster.plan().commitsOnDisk()
                 || flushedOffsets.values().stream().anyMatch(offset -> batch.baseOffset() < offset);
         return wasFlushed ? Optional.empty() : Optional.of(Excuse.NEVER_FLUSHED);
     }

@@ -45,7 +45,9 @@ final class ClusterFaults {
         faults.addAll(Collections.nCopies(8, () -> cluster.hosts().forEach(SimulatedHost::start)));
         faults.add(() -> oneOrAll(cluster.hosts()).forEach(host -> host.disk().limitSpace(Long.MAX_VALUE)));
         addFaultsOfProcesses();
-        if (severity == Severity.DESTRUCTIVE || cluster.plan().has(ClusterPlan.Trait.FLUSHES)) {
+        if (severity == Severity.DESTRUCTIVE
+                || (cluster.plan().commitsOnDisk() && cluster.plan().comparesLogs())
+                || cluster.plan().has(ClusterPlan.Trait.FLUSHES)) {
             addPowerFailures();
         }
         addFaultsOfDisks(severity);

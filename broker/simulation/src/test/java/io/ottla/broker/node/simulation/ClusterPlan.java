@@ -48,6 +48,8 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
     enum Trait {
         /** Each record is on the disks before it counts as copied. */
         FLUSHES(4),
+        /** As in Kafka, acks=all does not wait for the leader's fsync. */
+        NO_WAIT_FOR_DISK(5),
         /** Two data folders, and a third for the metadata. */
         SEVERAL_FOLDERS(2),
         /** The voters are in the settings. So an emptied folder gets a new id, and not its old one. */
@@ -84,6 +86,11 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
 
     boolean has(Trait trait) {
         return traits.contains(trait);
+    }
+
+    /** True if each committed record is on some disk, so that no power failure alone may lose it. */
+    boolean commitsOnDisk() {
+        return has(Trait.FLUSHES) || !has(Trait.NO_WAIT_FOR_DISK);
     }
 
     /** False if elections are as in Kafka. */
@@ -138,6 +145,7 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
                 "metadata.log.dir=" + metadataDir(),
                 minInSync == NOT_SET ? "" : "min.insync.replicas=" + minInSync,
                 "log.flush.interval.messages=" + (has(Trait.FLUSHES) ? 1 : Long.MAX_VALUE),
+                has(Trait.NO_WAIT_FOR_DISK) ? OttlaConfigKeys.ACKS_ALL_FLUSH + "=false" : "",
                 // Only a clock that is a year ahead reaches this.
                 "log.retention.ms=" + HostClock.YEAR_MS / 2,
                 "log.retention.check.interval.ms=" + pace.requestTimeoutMs,

@@ -8,52 +8,72 @@ import io.ottla.testkit.Seeds;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * With {@code log.flush.interval.messages=1}, all committed records, offsets and transactions survive power failures of
- * the whole cluster. The failures tear writes, and meet full disks, starts and one damaged journal.
+ * All committed records, offsets and transactions survive power failures of the whole cluster. The failures tear writes,
+ * and meet full disks and starts. The runs allow no excuse, and spare no copy.
  */
 @Tag("full")
 @Guarantee("durability")
 class DurableSimulationTest {
     private static final int PATIENCE_MS = 60_000;
     private static final int STORM_STEPS = 300;
+    private static final Set<ClusterPlan.Trait> NOT_BY_DEFAULT = EnumSet.of(
+            ClusterPlan.Trait.FLUSHES,
+            ClusterPlan.Trait.NO_WAIT_FOR_DISK,
+            ClusterPlan.Trait.NO_ELR,
+            ClusterPlan.Trait.KAFKA_PEER);
 
     @Test
     @Seeded(value = 100, fullMax = 5)
-    void powerFailuresOfAllNodesLoseNothingThatWasCommitted(Seeds seeds) {
-        seeds.forEach(seed -> {
-            try (SimulatedCluster cluster = clusterOf(seed, ClusterPlan.Trait.FLUSHES)) {
-                cluster.found();
-                for (int left = cluster.random().nextInt(1, 4); left > 0; left--) {
-                    write(cluster);
-                    failPower(cluster, left == 1);
-                }
-                new Healing(cluster).run();
-            }
-        });
+    void withDefaultSettingsPowerFailuresOfAllNodesLoseNothing(Seeds seeds) {
+        seeds.forEach(seed -> failPowerRepeatedly(clusterOf(seed), false));
     }
 
-    /** The run allows no excuse, and spares no copy. */
+    @Test
+    @Seeded(value = 50, fullMax = 3)
+    void withFlushesOnAllReplicasOneJournalMayBeDamagedToo(Seeds seeds) {
+        seeds.forEach(seed -> failPowerRepeatedly(clusterOf(seed, ClusterPlan.Trait.FLUSHES), true));
+    }
+
+    private static void failPowerRepeatedly(SimulatedCluster cluster, boolean mayDamageJournal) {
+        try (cluster) {
+            cluster.found();
+            for (int left = cluster.random().nextInt(1, 4); left > 0; left--) {
+                write(cluster);
+                failPower(cluster, mayDamageJournal && left == 1);
+            }
+            new Healing(cluster).run();
+        }
+    }
+
     @Test
     @Seeded(value = 40, fullMax = 2)
-    void powerFailuresLoseNothingDuringMovesAndCutsOfTheNetwork(Seeds seeds) {
-        seeds.forEach(seed -> {
-            RandomGenerator random = new SplittableRandom(seed);
-            ClusterPlan drawn = ClusterPlan.random(Pace.HURRIED, random);
-            Set<ClusterPlan.Trait> traits = EnumSet.of(ClusterPlan.Trait.FLUSHES);
-            traits.addAll(drawn.traits());
-            try (var cluster =
-                    new SimulatedCluster(new ClusterPlan(Pace.HURRIED, 5, drawn.minInSync(), traits), random)) {
-                cluster.found();
-                storm(cluster);
-                new Healing(cluster).run();
-            }
-        });
+    void withDefaultSettingsPowerFailuresLoseNothingDuringMovesAndCutsOfTheNetwork(Seeds seeds) {
+        seeds.forEach(seed -> storm(seed, traits -> traits.removeAll(NOT_BY_DEFAULT)));
+    }
+
+    @Test
+    @Seeded(value = 20, fullMax = 1)
+    void withFlushesOnAllReplicasElectionsNeedNotCompareLogs(Seeds seeds) {
+        seeds.forEach(seed -> storm(seed, traits -> traits.add(ClusterPlan.Trait.FLUSHES)));
+    }
+
+    private static void storm(long seed, Consumer<Set<ClusterPlan.Trait>> change) {
+        RandomGenerator random = new SplittableRandom(seed);
+        ClusterPlan drawn = ClusterPlan.random(Pace.HURRIED, random);
+        change.accept(drawn.traits());
+        try (var cluster =
+                new SimulatedCluster(new ClusterPlan(Pace.HURRIED, 5, drawn.minInSync(), drawn.traits()), random)) {
+            cluster.found();
+            storm(cluster);
+            new Healing(cluster).run();
+        }
     }
 
     private static void storm(SimulatedCluster cluster) {
@@ -71,9 +91,9 @@ class DurableSimulationTest {
     }
 
     @Test
-    void withoutTheSettingAPowerFailureLosesRecords() {
+    void withoutTheWaitForTheDiskAPowerFailureLosesRecords() {
         assertThat(LongStream.rangeClosed(1, 5).anyMatch(seed -> {
-                    try (SimulatedCluster cluster = clusterOf(seed)) {
+                    try (SimulatedCluster cluster = clusterOf(seed, ClusterPlan.Trait.NO_WAIT_FOR_DISK)) {
                         cluster.found();
                         write(cluster);
                         cluster.excuses().allow(Excuse.NEVER_FLUSHED);

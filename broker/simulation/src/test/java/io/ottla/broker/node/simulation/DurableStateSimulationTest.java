@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A share group's acknowledgements and the registry's schemas survive power failures of all nodes, once the running
- * cluster has got {@code log.flush.interval.messages=1}. The power fails right after an answer.
+ * A share group's acknowledgements and the registry's schemas survive power failures of all nodes. The power fails right
+ * after an answer.
  */
 @Tag("long")
 @Guarantee("durability")
@@ -41,19 +41,18 @@ class DurableStateSimulationTest {
 
     @Test
     @Seeded(10)
-    void theSettingKeepsTheSchemasInAnotherRegistrysTopic(Seeds seeds) {
+    void anotherRegistrysTopicKeepsItsSchemas(Seeds seeds) {
         seeds.forEach(seed -> {
             try (SimulatedCluster cluster = founded(seed)) {
-                makeDurable(cluster);
                 assertThat(keepsSchemas(withPlainTopic(cluster))).isTrue();
             }
         });
     }
 
     @Test
-    void withoutTheSettingThatTopicLosesSchemas() {
+    void withoutTheWaitForTheDiskThatTopicLosesSchemas() {
         assertThat(LongStream.rangeClosed(1, 10).allMatch(seed -> {
-                    try (SimulatedCluster cluster = founded(seed)) {
+                    try (SimulatedCluster cluster = founded(seed, ClusterPlan.Trait.NO_WAIT_FOR_DISK)) {
                         cluster.excuses().allow(Excuse.NEVER_FLUSHED);
                         return keepsSchemas(withPlainTopic(cluster));
                     }
@@ -63,9 +62,9 @@ class DurableStateSimulationTest {
 
     @Test
     @Seeded(10)
-    void theRegistrysOwnTopicNeedsNoSetting(Seeds seeds) {
+    void theRegistrysOwnTopicIsFlushedEvenThen(Seeds seeds) {
         seeds.forEach(seed -> {
-            try (SimulatedCluster cluster = founded(seed)) {
+            try (SimulatedCluster cluster = founded(seed, ClusterPlan.Trait.NO_WAIT_FOR_DISK)) {
                 // The plain topic is not flushed.
                 cluster.excuses().allow(Excuse.NEVER_FLUSHED);
                 assertThat(keepsSchemas(new SimulatedRegistry(cluster))).isTrue();
@@ -75,9 +74,9 @@ class DurableStateSimulationTest {
 
     @Test
     @Seeded(10)
-    void theSettingAlsoKeepsEarlierRecordsOfIdleLogs(Seeds seeds) {
+    void flushingEachRecordAlsoKeepsEarlierRecordsOfIdleLogs(Seeds seeds) {
         seeds.forEach(seed -> {
-            try (SimulatedCluster cluster = founded(seed)) {
+            try (SimulatedCluster cluster = founded(seed, ClusterPlan.Trait.NO_WAIT_FOR_DISK)) {
                 SimulatedRegistry registry = withPlainTopic(cluster);
                 registry.register(1, "earlier");
                 makeDurable(cluster);
@@ -90,8 +89,9 @@ class DurableStateSimulationTest {
         });
     }
 
-    private static SimulatedCluster founded(long seed) {
-        var cluster = new SimulatedCluster(new ClusterPlan(Pace.HURRIED, 3, 2, Set.of()), new SplittableRandom(seed));
+    private static SimulatedCluster founded(long seed, ClusterPlan.Trait... traits) {
+        var cluster =
+                new SimulatedCluster(new ClusterPlan(Pace.HURRIED, 3, 2, Set.of(traits)), new SplittableRandom(seed));
         cluster.found();
         return cluster;
     }
@@ -115,9 +115,8 @@ class DurableStateSimulationTest {
         try (SimulatedCluster cluster = founded(seed)) {
             SimulatedQueue queue = new SimulatedQueue(cluster, false);
             if (!flushesState) {
-                cluster.operator().configure(SimulatedQueue.STATES, "flush.messages", Long.toString(Long.MAX_VALUE));
+                cluster.operator().configure(SimulatedQueue.STATES, "ottla.acks.all.flush.enable", "false");
             }
-            makeDurable(cluster);
             for (int failure = 0; failure < FAILURES; failure++) {
                 int wanted = queue.finishedRecords() + cluster.random().nextInt(1, 100);
                 cluster.runUntil("the workers have finished more records", PATIENCE_MS, () -> {

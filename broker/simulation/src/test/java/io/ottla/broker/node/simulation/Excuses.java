@@ -35,7 +35,10 @@ final class Excuses {
                 Excuse.TORN_TRANSACTION,
                 Excuse.BLIND_ELECTION);
         if (!cluster.plan().has(ClusterPlan.Trait.FLUSHES)) {
-            allow(Excuse.NEVER_FLUSHED, Excuse.FORCED_ELECTION);
+            allow(Excuse.FORCED_ELECTION);
+        }
+        if (!cluster.plan().commitsOnDisk()) {
+            allow(Excuse.NEVER_FLUSHED);
         }
     }
 

@@ -82,8 +82,8 @@ class SickDiskTest {
     }
 
     @Test
-    void producersGoOnWhileSyncsHangOnAllNodes() {
-        found(NODE);
+    void producersThatWaitForNoDiskGoOnWhileSyncsHangOnAllNodes() {
+        found(NODE, ClusterPlan.Trait.NO_WAIT_FOR_DISK);
 
         disks.delayAll(Operation.FORCE, SickDisks.HANG_MS);
         disks.writeFor(40_000);
@@ -108,13 +108,34 @@ class SickDiskTest {
 
     @Test
     void aBrokerWhoseSyncsHangStaysWhileWritesNeedIt() {
-        found(NODE, ClusterPlan.Trait.SEVERAL_FOLDERS);
+        found(NODE, ClusterPlan.Trait.SEVERAL_FOLDERS, ClusterPlan.Trait.NO_WAIT_FOR_DISK);
         cluster.host(3).kill();
         cluster.run(6_000);
 
         disks.delay(node(), Operation.FORCE, sickDir(), SickDisks.HANG_MS);
 
         disks.writeFor(45_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {2_000, SickDisks.HANG_MS})
+    void byDefaultALeaderWithSickSyncsHandsOver(long syncMs) {
+        found(NODE, ClusterPlan.Trait.SEVERAL_FOLDERS);
+
+        disks.delay(node(), Operation.FORCE, sickDir(), syncMs);
+        awaitHandover();
+
+        assertThat(node().conditions()).anyMatch(text -> text.contains(sickDir().toString()));
+        disks.writeFor(15_000);
+    }
+
+    @Test
+    void byDefaultNoWriteWaitsForAFollowersSyncs() {
+        found(1, ClusterPlan.Trait.SEVERAL_FOLDERS);
+
+        cluster.plan().logDirs().forEach(dir -> disks.delay(node(), Operation.FORCE, dir, 4_000));
+
+        disks.writeFor(15_000);
     }
 
     @ParameterizedTest

@@ -43,7 +43,7 @@ record SickDisks(SimulatedCluster cluster) {
     /** Syncs hang on all nodes, as on shared storage. Only producers that wait for syncs may notice that. */
     int stallEverywhere() {
         delayAll(Operation.FORCE, HANG_MS);
-        if (cluster.plan().has(ClusterPlan.Trait.FLUSHES)) {
+        if (cluster.plan().commitsOnDisk()) {
             cluster.run(STALL_MS);
             heal();
             return AFTERMATH_MS;

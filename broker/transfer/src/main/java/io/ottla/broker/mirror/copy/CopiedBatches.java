@@ -289,8 +289,11 @@ final class CopiedBatches {
         }
         int epoch = partition.leadership().epoch();
         partition.leaderBytes().addAndGet(batch.remaining());
-        return partition.log().stage(batch, AppendOrigin.MIRROR, epoch, nowMs) instanceof StageResult.Rejected rejected
-                ? Setback.fault("the mirror's log refuses a batch: " + rejected.message())
-                : Optional.empty();
+        if (partition.log().stage(batch, AppendOrigin.MIRROR, epoch, nowMs) instanceof StageResult.Rejected rejected) {
+            return Setback.fault("the mirror's log refuses a batch: " + rejected.message());
+        }
+        // After a promotion, this is the only copy of records that the source has acknowledged.
+        partition.awaitDisk(partition.log().stagedEndOffset());
+        return Optional.empty();
     }
 }

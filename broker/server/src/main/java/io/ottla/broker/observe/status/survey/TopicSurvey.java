@@ -54,8 +54,8 @@ record TopicSurvey(MetadataResponse metadata, Map<String, Map<String, String>> s
                 .toList();
         Map<String, Map<String, String>> settings = new HashMap<>();
         int refused = 0;
-        var replies =
-                new ArrayList<>(Configs.describe(broker, resources, List.of(MIN_IN_SYNC, UNCLEAN, FlushSurvey.KEY)));
+        var replies = new ArrayList<>(Configs.describe(
+                broker, resources, List.of(MIN_IN_SYNC, UNCLEAN, FlushSurvey.MESSAGES, FlushSurvey.ACKS_ALL)));
         closed.forEach(name -> replies.add(Reply.of(null, ErrorCode.TOPIC_AUTHORIZATION_FAILED.code(), null)));
         for (var reply : replies) {
             if (reply.isOk()) {

@@ -9,14 +9,17 @@ import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A cluster counts as durable only if no answer is missing. */
 class FlushSurveyTest {
-    private static final List<FlushSurvey.Default> DEFAULTS = List.of(new FlushSurvey.Default(1, true));
+    private static final List<FlushSurvey.Default> DEFAULTS =
+            List.of(new FlushSurvey.Default(1, Set.of(FlushSurvey.MESSAGES)));
 
     private static Reply<Configs.Described> flushedByDefault(String topic, ErrorCode error) {
-        var entry = new DescribeConfigsResourceResult().name(FlushSurvey.KEY).value("1");
+        var entry =
+                new DescribeConfigsResourceResult().name(FlushSurvey.MESSAGES).value("1");
         return new Reply<>(new Configs.Described(ConfigResource.topic(topic), List.of(entry)), error, "");
     }
 
