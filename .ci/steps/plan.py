@@ -157,6 +157,11 @@ def matrix(suite: Suite, part: str) -> Step:
     return script(f"matrix/{part}", "compat-tests/run", "--part", part, "--target", "both" if untried else "ottla")
 
 
+def with_own_defaults(part: str) -> Step:
+    """The other steps give Ottla the defaults of Kafka, since they expect its responses."""
+    return script(f"matrix/{part}-own-defaults", "compat-tests/run", "--part", part, "--defaults", "ottla")
+
+
 def on_laptops(suite: Suite) -> Iterator[Step]:
     def chosen(patterns: str) -> list[str]:
         return [f"{test.module}:{test.name}" for test in suite.tests if test.matches(patterns)]
@@ -206,6 +211,7 @@ def steps() -> list[Step]:
         Step("lint-all-java", lambda _: LINT_JAVA, places=1),
         matrix(suite, "clients"),
         matrix(suite, "applications"),
+        *(with_own_defaults(part) for part in ("clients", "tools", "applications")),
         soak(15, places=PLACES),
         *tests(suite),
         *sweeps(suite),
