@@ -156,7 +156,14 @@ public final class BrokerConfigs {
      * @param overrides the group's own configurations
      */
     public ConfigValues groupValues(Map<String, String> overrides) {
-        return new ConfigValues(values(ConfigDefinitions.group(), groupDefaults(), overrides));
+        Map<String, String> texts = new HashMap<>(overrides);
+        shareDefaults(overrides).forEach((name, setting) -> texts.putIfAbsent(name, setting.value()));
+        return new ConfigValues(values(ConfigDefinitions.group(), groupDefaults(), texts));
+    }
+
+    /** The settings of {@link ShareGroupDefaults} that apply to a group, by the group's key. */
+    Map<String, ConfigDescription.Synonym> shareDefaults(Map<String, String> overrides) {
+        return ShareGroupDefaults.in(file, overrides);
     }
 
     /**

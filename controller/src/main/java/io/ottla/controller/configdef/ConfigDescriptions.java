@@ -48,8 +48,10 @@ public final class ConfigDescriptions {
     private ConfigDescription ofBroker(String name, String value, boolean ofThis) {
         Optional<ConfigKey> key = brokerKey(name);
         // "ottla users" reads this key, to tell if a removed user's connections end.
-        boolean sensitive =
-                sensitive(key) && !name.endsWith(OttlaConfigKeys.SCRAM_DISCONNECT) && !name.equals(RackRanges.KEY);
+        boolean sensitive = sensitive(key)
+                && !name.endsWith(OttlaConfigKeys.SCRAM_DISCONNECT)
+                && !name.equals(RackRanges.KEY)
+                && !ShareGroupDefaults.has(name);
         List<ConfigDescription.Synonym> synonyms = broker.synonyms(name, sensitive).stream()
                 .filter(synonym -> ofThis || synonym.source() == ConfigSource.DYNAMIC_DEFAULT_BROKER)
                 .map(synonym -> new ConfigDescription.Synonym(
@@ -134,13 +136,16 @@ public final class ConfigDescriptions {
      */
     public List<ConfigDescription> ofGroup(Map<String, String> overrides) {
         ConfigValues values = broker.groupValues(overrides);
+        Map<String, ConfigDescription.Synonym> ofShares = broker.shareDefaults(overrides);
         return ConfigDefinitions.group().keys().stream()
                 .filter(key -> isVisible(key, overrides) || isSetForBroker(key))
                 .map(key -> {
                     List<ConfigDescription.Synonym> defaults = BrokerConfigs.brokerKeyOfGroup(key.name())
                             .map(name -> broker.synonyms(name, key.sensitive()))
-                            .orElseGet(() -> List.of(new ConfigDescription.Synonym(
-                                    key.name(), key.defaultText(), ConfigSource.DEFAULT)));
+                            .orElseGet(() -> List.of(ofShares.getOrDefault(
+                                    key.name(),
+                                    new ConfigDescription.Synonym(
+                                            key.name(), key.defaultText(), ConfigSource.DEFAULT))));
                     String value = shown(key, values, overrides);
                     return describe(key, value, overrides.containsKey(key.name()), ConfigSource.GROUP, defaults);
                 })

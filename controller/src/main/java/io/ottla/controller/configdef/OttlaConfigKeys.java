@@ -49,6 +49,9 @@ public final class OttlaConfigKeys {
     /** Of a share group, {@code none} or {@code key}: whether a record waits for the earlier ones with its key. */
     public static final String SHARE_ORDER = "ottla.share.order";
 
+    /** Of a share group, a boolean: whether it has dead letters without naming a topic, and whether copies have headers. */
+    public static final String DEAD_LETTERS = "ottla.share.dead.letters.enable";
+
     private OttlaConfigKeys() {}
 
     /** Tells if a topic with these values checks its keys or values against the schema registry. */
@@ -85,6 +88,7 @@ public final class OttlaConfigKeys {
         return new ConfigKey[] {
             duration(RETRY_BACKOFF_MS, ConfigType.INT, 0),
             duration(RETRY_BACKOFF_MAX_MS, ConfigType.INT, 300_000),
+            key(DEAD_LETTERS, ConfigType.BOOLEAN, false, ConfigRule.ANY),
             key(SHARE_ORDER, ConfigType.STRING, "none", new ConfigRule.OneOf(List.of("none", "key")))
         };
     }

@@ -7,6 +7,7 @@ import io.ottla.broker.observe.web.KnownHosts;
 import io.ottla.broker.security.sasl.SaslSettingsReader;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.RackRanges;
+import io.ottla.controller.configdef.ShareGroupDefaults;
 import io.ottla.controller.decide.ExpectedBrokers;
 import io.ottla.controller.driver.MetadataCheck;
 import io.ottla.controller.image.AutoMinInSync;
@@ -92,6 +93,10 @@ final class OttlaKeys {
             ExpectedBrokers.KEY,
             AutoMinInSync.KEY,
             RackRanges.KEY,
+            ShareGroupDefaults.OFFSET_RESET,
+            ShareGroupDefaults.ISOLATION,
+            ShareGroupDefaults.RETRY_BACKOFF_MS,
+            ShareGroupDefaults.DEAD_LETTERS,
             PROVISION_TOPICS,
             PROVISION_FILES,
             PROVISION_MAX_REPLICAS,

@@ -45,6 +45,22 @@ public final class SafeDefaults {
         // Retention and offsets
 
         // Share groups
+        new Row(
+                "ottla.group.share.auto.offset.reset",
+                "earliest",
+                "A new share group also gets the records from before its first worker"),
+        new Row(
+                "ottla.group.share.isolation.level",
+                "read_committed",
+                "Share groups skip aborted records, and wait for open transactions"),
+        new Row(
+                "ottla.group.share.retry.backoff.ms",
+                "2000",
+                "A share group retries a record after 2 s, and then after twice as long each time"),
+        new Row(
+                "ottla.group.share.dead.letters.enable",
+                "true",
+                "A record that a share group gives up is kept in the topic dlq.of.TOPIC, which never expires"),
 
         // Access
     };

@@ -15,6 +15,7 @@ import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.configdef.GroupDefaultsCheck;
 import io.ottla.controller.configdef.InvalidConfigException;
 import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.configdef.ShareGroupDefaults;
 import io.ottla.controller.decide.ExpectedBrokers;
 import io.ottla.controller.image.AutoMinInSync;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ final class SettingsReader {
         this.configs = BrokerConfigs.of(keys.values());
         this.values = configs.values();
         checkTogether(values);
+        checkShareDefaults(configs);
         this.listeners = new ListenerReader(values, configs.given());
     }
 
@@ -152,6 +154,14 @@ final class SettingsReader {
             key.parse(text);
         } catch (InvalidConfigException e) {
             throw SettingsException.wrong(name, text, Allowed.of(key));
+        }
+    }
+
+    private static void checkShareDefaults(BrokerConfigs configs) {
+        try {
+            ShareGroupDefaults.check(configs.given());
+        } catch (InvalidConfigException e) {
+            throw new SettingsException(e.getMessage());
         }
     }
 

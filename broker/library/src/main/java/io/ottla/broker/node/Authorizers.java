@@ -4,6 +4,7 @@ import io.ottla.broker.config.Settings;
 import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.Authorizer;
 import io.ottla.broker.security.acl.AclAuthorizer;
+import io.ottla.broker.security.acl.LetterAuthorizer;
 import io.ottla.controller.Controller;
 import io.ottla.controller.access.AccessKeys;
 import io.ottla.controller.access.AccessPolicy;
@@ -15,7 +16,7 @@ public final class Authorizers {
 
     static Authorizer of(Settings settings, Controller controller, Optional<PluginWiring> plugins) {
         Authorizer builtIn = builtIn(settings, controller);
-        return plugins.isPresent() ? plugins.get().around(builtIn) : builtIn;
+        return new LetterAuthorizer(plugins.isPresent() ? plugins.get().around(builtIn) : builtIn, controller::image);
     }
 
     /** The rights of a node that asks itself. They reach no ACLs that a plug-in keeps. */

@@ -35,7 +35,7 @@ final class DeadLetterWiring {
 
     /** Makes the writer. Called once, on any thread. */
     DeadLetters letters(ControllerAccess cluster) {
-        var sender = new LetterSender(batches(), cluster.commands()::createTopics);
+        var sender = new LetterSender(batches(), cluster.commands()::createTopics, cluster.commands()::alterConfigs);
         return new DeadLetterWriter(service.partitions(), service.views()::current, sender);
     }
 }

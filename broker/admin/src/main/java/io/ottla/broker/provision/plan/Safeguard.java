@@ -56,6 +56,7 @@ record Safeguard(BiPredicate<Object, Object> weakening, String effect) {
                     "errors.deadletterqueue.copy.record.enable",
                     TURNED_OFF,
                     "leaves the records out of its dead letters"),
+            guard(OttlaConfigKeys.DEAD_LETTERS, TURNED_OFF, NO_LETTERS),
             guard("share.delivery.count.limit", Safeguard::lowered, "may give up on records sooner"),
             guard("share.isolation.level", along("read_committed", "read_uncommitted"), "delivers aborted records"),
             guard(OttlaConfigKeys.SHARE_ORDER, along("key", "none"), "ends its order by key"));

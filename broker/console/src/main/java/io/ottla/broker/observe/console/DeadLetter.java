@@ -46,9 +46,16 @@ record DeadLetter(BatchRecord letter, TopicPartition source, long offset) {
         return letter.key() != null || letter.value() != null;
     }
 
-    /** The record's key and value. A letter lacks the record's headers. */
+    /** The record's key and value, and those of its headers that the letter has. */
     BatchRecord copy() {
-        return new BatchRecord(0, 0, letter.key(), letter.value(), List.of());
+        return new BatchRecord(
+                0,
+                0,
+                letter.key(),
+                letter.value(),
+                letter.headers().stream()
+                        .filter(header -> !header.key().startsWith(HEADER_PREFIX))
+                        .toList());
     }
 
     /** Tells if the letter can be about this record. A topic that was created again has others at the same offsets. */

@@ -27,11 +27,12 @@ record Composition(
         PartitionTable table,
         List<Letter> letters,
         BatchRules rules,
+        Destination.Copy copy,
         Consumer<LetterBatch> onBatch,
         Consumer<String> onFault) {
-    void begin(Partition source, boolean copies, ShardTurn turn) {
+    void begin(Partition source, ShardTurn turn) {
         long startOffset = Math.max(letters.getFirst().offset(), source.log().logStartOffset());
-        if (copies && startOffset < source.log().logEndOffset()) {
+        if (copy != Destination.Copy.NOTHING && startOffset < source.log().logEndOffset()) {
             table.read(source.name(), startOffset, LetterBatch.BYTES_MAX, turn, new SourceReader(turn.nowMs()));
         } else {
             build(letters, Optional.empty(), turn.nowMs());
@@ -41,7 +42,7 @@ record Composition(
     private void build(List<Letter> first, Optional<LogSlice> slice, long nowMs) {
         Runnable work = () -> {
             ByteBuffer piece = slice.map(LogSlice::toBuffer).orElse(ByteBuffer.allocate(0));
-            onBatch.accept(LetterBatch.of(first, piece, rules, nowMs));
+            onBatch.accept(LetterBatch.of(first, piece, rules, copy, nowMs));
         };
         table.coldReads().runElsewhere(work, failure -> {
             slice.ifPresent(LogSlice::release);

@@ -32,7 +32,7 @@ public interface DeadLetters {
     /** Learns that records may be archived. */
     @FunctionalInterface
     interface Done {
-        /** @param letters how many letters are committed; fewer than the records if the group has stopped naming a topic */
+        /** @param letters how many letters are committed; fewer than the records if the group has stopped wanting letters */
         void done(int letters, ShardTurn turn);
     }
 }

@@ -26,7 +26,7 @@ record LetterBatch(int count, Admission admission) {
      * @param letters with rising offsets
      * @param piece the source's log from the first letter on; empty for letters without copies
      */
-    static LetterBatch of(List<Letter> letters, ByteBuffer piece, BatchRules rules, long nowMs) {
+    static LetterBatch of(List<Letter> letters, ByteBuffer piece, BatchRules rules, Destination.Copy copy, long nowMs) {
         // A compacted topic refuses a whole batch for one letter without a key, so there each letter goes alone.
         int bytesMax = rules.keysRequired() ? 0 : Math.min(BYTES_MAX, rules.batchBytesMax());
         BatchBuilder batch = new BatchBuilder();
@@ -35,9 +35,15 @@ record LetterBatch(int count, Admission admission) {
                 boolean isReached = originals.reach(letter.offset());
                 Optional<BatchRecord> original = isReached ? originals.at(letter.offset()) : Optional.empty();
                 BatchRecord bare = new BatchRecord(batch.recordCount(), nowMs, null, null, letter.headers());
-                BatchRecord record = original.map(
-                                it -> new BatchRecord(bare.offset(), nowMs, it.key(), it.value(), bare.headers()))
-                        .filter(copy -> bytesAlone(copy) <= rules.batchBytesMax())
+                BatchRecord record = original.map(it -> new BatchRecord(
+                                bare.offset(),
+                                nowMs,
+                                it.key(),
+                                it.value(),
+                                copy == Destination.Copy.WITH_HEADERS
+                                        ? letter.headersAfter(it.headers())
+                                        : bare.headers()))
+                        .filter(whole -> bytesAlone(whole) <= rules.batchBytesMax())
                         .orElse(bare);
                 boolean isInNextPiece = !isReached && piece.hasRemaining();
                 if (batch.recordCount() > 0

@@ -7,6 +7,7 @@ import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.text.LogText;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Admission;
 import java.util.ArrayDeque;
@@ -132,16 +133,21 @@ final class Outbox {
             // After a success, the pause lets this broker learn of the topic.
             case Destination.Missing missing ->
                 sender.create(
-                        missing.topic(),
-                        error -> later(next -> retryAfter(error, "the creation of " + missing.topic(), next)));
+                        missing, error -> later(next -> retryAfter(error, "the creation of " + missing.topic(), next)));
+            case Destination.Unprepared unprepared ->
+                sender.prepare(
+                        unprepared,
+                        error -> later(next -> retryAfter(
+                                error, "setting " + unprepared.configs() + " for " + unprepared.topic(), next)));
             case Destination.Found to ->
                 new Composition(
                                 table,
                                 singleCount > 0 ? List.of(letters.element()) : risingLetters(),
                                 to.rules(),
+                                isFirstBare ? Destination.Copy.NOTHING : to.copy(),
                                 batch -> later(next -> send(to, batch, next)),
                                 reason -> later(next -> retry(reason, next)))
-                        .begin(source.partition(), to.copies() && !isFirstBare, turn);
+                        .begin(source.partition(), turn);
         }
     }
 
@@ -217,11 +223,12 @@ final class Outbox {
     private void dropAll(ShardTurn turn) {
         if (lines.admits(turn)) {
             LOG.warn(
-                    "Dropped {} dead letters of {}, the first for offset {}: the group no longer has {}",
+                    "Dropped {} dead letters of {}, the first for offset {}: the group no longer has {} or {}",
                     letters.size(),
                     source,
                     letters.element().offset(),
-                    Destination.TOPIC_NAME);
+                    Destination.TOPIC_NAME,
+                    OttlaConfigKeys.DEAD_LETTERS);
         }
         finish(letters.size(), false, turn);
     }

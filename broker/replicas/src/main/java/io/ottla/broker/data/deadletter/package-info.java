@@ -9,6 +9,6 @@
  * </pre>
  *
  * <p>A letter is written at least once. It waits while faults or settings are in its way, and the log says why. It is
- * dropped only if its group stops naming a topic.
+ * dropped only if its group stops wanting letters.
  */
 package io.ottla.broker.data.deadletter;

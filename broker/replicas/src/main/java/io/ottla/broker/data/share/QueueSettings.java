@@ -6,7 +6,10 @@ import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.data.share.flight.ShareLimits;
 import io.ottla.broker.data.share.state.ShareStates;
 import io.ottla.controller.configdef.ConfigValues;
+import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.controller.image.FeaturesImage;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -23,9 +26,26 @@ record QueueSettings(ShareLimits limits, Isolation isolation, String offsetReset
         int snapshotBytesMax = Math.min(
                 ofStates.batches().batchBytesMax(), ofStates.log().segments().bytes());
         return new QueueSettings(
-                ShareLimits.of(values, view.image().features(), snapshotBytesMax),
+                ShareLimits.of(values, featuresFor(values, view.image()), snapshotBytesMax),
                 readsCommitted ? Isolation.LAST_STABLE : Isolation.HIGH_WATERMARK,
                 values.text("share.auto.offset.reset"));
+    }
+
+    /**
+     * A cluster that came from Kafka may still have level 1 of {@code share.version}. Its groups must not lose records for
+     * that, once all brokers can read the state of a dead letter.
+     */
+    private static FeaturesImage featuresFor(ConfigValues group, ClusterImage image) {
+        FeaturesImage features = image.features();
+        if (features.hasDeadLetters() || !group.booleanValue(OttlaConfigKeys.DEAD_LETTERS)) {
+            return features;
+        }
+        short level = image.nodes().allBrokers().stream()
+                .map(broker -> broker.features().get(FeaturesImage.SHARE_VERSION))
+                .map(range -> range == null ? 0 : range.max())
+                .min(Short::compare)
+                .orElse((short) 0);
+        return new FeaturesImage(features.levels().plus(FeaturesImage.SHARE_VERSION, level));
     }
 
     /** Keeps the settings until the cluster's metadata changes. Owned by a shard. */

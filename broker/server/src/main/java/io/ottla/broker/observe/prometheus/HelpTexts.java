@@ -109,7 +109,7 @@ final class HelpTexts {
             entry("share_dead_letters_total", "Letters that were written to the group's dead-letter topic"),
             entry(
                     "share_dropped_letters_total",
-                    "Dead letters that were dropped because the group no longer names a topic for them"),
+                    "Dead letters that were dropped because the group no longer wants them"),
             entry("backup_age_ms", "Age of the newest complete backup"),
             entry("backup_max_age_ms", "Age above which the newest backup is too old"),
             entry("group_lag_records", "Records that the group has not committed, in all partitions of the topic"),

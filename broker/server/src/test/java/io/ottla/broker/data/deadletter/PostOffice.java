@@ -42,7 +42,10 @@ final class PostOffice {
         letters = new DeadLetterWriter(
                 partitions,
                 broker.service.views()::current,
-                new LetterSender(new BatchSender(SimulatedBroker.NODE_ID, partitions, remote), this::create));
+                new LetterSender(
+                        new BatchSender(SimulatedBroker.NODE_ID, partitions, remote),
+                        this::create,
+                        (change, reply) -> reply.refused(new ApiError(ErrorCode.POLICY_VIOLATION, "no changes"))));
         setOfGroup(Destination.TOPIC_NAME, "dlq.work");
         setOfGroup(Destination.COPY_ENABLE, "true");
     }

@@ -30,9 +30,11 @@ final class SimulatedQueue {
     SimulatedQueue(SimulatedCluster cluster, boolean keepsOrder) {
         int attempts = cluster.random().nextInt(2, 6);
         this.cluster = cluster;
-        this.sources =
-                cluster.create(cluster.plan().has(ClusterPlan.Trait.COORDINATORS) ? "ledger" : ClusterClients.PLAIN, 2);
-        this.letters = cluster.create(DEAD_LETTERS, 1).getFirst();
+        String topic = cluster.plan().has(ClusterPlan.Trait.COORDINATORS) ? "ledger" : ClusterClients.PLAIN;
+        boolean namesTopic = cluster.random().nextBoolean();
+        String letterTopic = namesTopic ? DEAD_LETTERS : "dlq.of." + topic;
+        this.sources = cluster.create(topic, 2);
+        this.letters = cluster.create(letterTopic, 1).getFirst();
         this.history = new QueueHistory(cluster, attempts, keepsOrder);
         this.member =
                 new QueueMember(cluster, cluster.create("__consumer_offsets", 1).getFirst(), sources);
@@ -41,16 +43,16 @@ final class SimulatedQueue {
         configure(
                 new ConfigResource(ConfigResource.Type.TOPIC, STATES),
                 Map.of("internal.segment.bytes", keepsOrder ? cluster.anyOf(ORDERED_SEGMENT_BYTES) : "3000"));
+        var group = new ConfigResource(ConfigResource.Type.GROUP, GROUP);
+        if (namesTopic) {
+            configure(
+                    new ConfigResource(ConfigResource.Type.TOPIC, DEAD_LETTERS),
+                    Map.of("errors.deadletterqueue.group.enable", "true"));
+            configure(group, Map.of("errors.deadletterqueue.topic.name", DEAD_LETTERS));
+        }
         configure(
-                new ConfigResource(ConfigResource.Type.TOPIC, DEAD_LETTERS),
-                Map.of("errors.deadletterqueue.group.enable", "true"));
-        configure(
-                new ConfigResource(ConfigResource.Type.GROUP, GROUP),
+                group,
                 Map.of(
-                        "share.auto.offset.reset",
-                        "earliest",
-                        "share.isolation.level",
-                        "read_committed",
                         "share.record.lock.duration.ms",
                         "1000",
                         "share.partition.max.record.locks",
@@ -61,8 +63,6 @@ final class SimulatedQueue {
                         keepsOrder ? "key" : "none",
                         "ottla.share.retry.backoff.ms",
                         cluster.anyOf(List.of("0", "10")),
-                        "errors.deadletterqueue.topic.name",
-                        DEAD_LETTERS,
                         "errors.deadletterqueue.copy.record.enable",
                         cluster.anyOf(List.of("true", "false"))));
         for (int index = 0; index < WORKERS_PER_PARTITION; index++) {

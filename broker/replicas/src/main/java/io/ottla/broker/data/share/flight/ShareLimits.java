@@ -10,7 +10,7 @@ import io.ottla.storage.Backoff;
  *
  * @param recordLocksMax the size of the window, which the rest of one batch may exceed
  * @param keepsOrder true if a record waits until the earlier ones with its key are finished
- * @param lookahead counts only if the group keeps order
+ * @param lookahead its limits count only if the group keeps order
  */
 public record ShareLimits(
         int lockDurationMs,
@@ -36,12 +36,17 @@ public record ShareLimits(
                 group.intValue("share.delivery.count.limit"),
                 recordLocksMax,
                 group.booleanValue("share.renew.acknowledge.enable"),
-                namesTopic && features.hasDeadLetters(),
+                (namesTopic || group.booleanValue(OttlaConfigKeys.DEAD_LETTERS)) && features.hasDeadLetters(),
                 new Backoff(
                         group.intValue(OttlaConfigKeys.RETRY_BACKOFF_MS),
                         group.intValue(OttlaConfigKeys.RETRY_BACKOFF_MAX_MS)),
                 group.text(OttlaConfigKeys.SHARE_ORDER).equals("key"),
                 Lookahead.within(snapshotBytesMax, recordLocksMax));
+    }
+
+    /** True if finished records make room in the window. One record's pauses would otherwise stop its whole partition. */
+    boolean passesWaitingRecords() {
+        return backoff.firstMs() > 0 && lookahead.recordsMax() > 0;
     }
 
     /** These limits, for a window that must not grow. With order, the reader of keys sets its size. */

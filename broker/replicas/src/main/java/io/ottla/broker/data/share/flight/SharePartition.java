@@ -109,7 +109,11 @@ public final class SharePartition<W> {
         if (writes.isStalled()) {
             return window.startOffset();
         }
-        return order == null ? window.boundFor(limits.recordLocksMax()) : order.boundOffset(limits);
+        if (order != null) {
+            return order.boundOffset(limits);
+        }
+        int size = limits.recordLocksMax();
+        return limits.passesWaitingRecords() ? window.boundWithFinishedAsRanges(size) : window.boundFor(size);
     }
 
     /** In a group that keeps order, the records from this offset on wait for {@link #addKeys}. */
@@ -409,6 +413,8 @@ public final class SharePartition<W> {
         Span stored = changed;
         if (order != null && changed.state().isFinished()) {
             order.noteFinishing(changed);
+        }
+        if ((order != null || limits.passesWaitingRecords()) && changed.state().isFinished()) {
             // Any number of records may finish after an unfinished one, so they must not each be a range.
             stored = window.withNeighbours(changed);
         }

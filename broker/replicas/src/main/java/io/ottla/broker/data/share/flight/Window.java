@@ -73,6 +73,11 @@ final class Window {
         return Math.max(endOffset, after(startOffset, size));
     }
 
+    /** Like {@link #boundFor}, but a span of finished records takes the room of one record. */
+    long boundWithFinishedAsRanges(int size) {
+        return Math.max(endOffset, after(startOffset + finishedCount() - finishedSpanCount, size));
+    }
+
     /** A sum that does not overflow, since an administrator may set any start offset. */
     static long after(long offset, int count) {
         return offset + Math.min(count, Long.MAX_VALUE - offset);
