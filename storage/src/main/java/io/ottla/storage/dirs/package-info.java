@@ -35,6 +35,7 @@
  *   &lt;log&gt;/gap-source-*  MarkFiles       before a leader's gap is copied  no      an unfinished copy passes for whole
  *   &lt;log&gt;/removed-*     LogMarks        before a swap or a copied gap    no      the cleaner's checkpoint serves
  *   &lt;log&gt;/cleaned-*     LogMarks        before a copy's first records    no      an unfinished copy begins again
+ *   &lt;log&gt;/arrival-*   LogArrivals     before old records are appended  no      they expire by their timestamps
  *   &lt;log&gt;/rebuild-*     MarkFiles       as a rebuild advances            no      the rebuild stays unfinished
  * </pre>
  */

@@ -127,13 +127,13 @@ final class ProducerState {
     }
 
     /** Adds a batch of records; returns whether it begins a transaction. */
-    boolean append(ProducerAppend.Records records) {
+    boolean append(ProducerAppend.Records records, long arrivedMs) {
         moveTo(records.producerEpoch());
         hasOnlyMarkers = false;
         int offsetDelta = (int) (records.lastOffset() - records.firstOffset());
         remember(
                 new AppendedBatch(records.lastSequence(), records.lastOffset(), offsetDelta, records.maxTimestampMs()));
-        lastTimestampMs = records.maxTimestampMs();
+        lastTimestampMs = Math.max(records.maxTimestampMs(), arrivedMs);
         if (records.transactional() && transactionFirstOffset == NONE) {
             transactionFirstOffset = records.firstOffset();
             return true;

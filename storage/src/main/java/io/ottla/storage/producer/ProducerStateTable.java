@@ -2,6 +2,7 @@ package io.ottla.storage.producer;
 
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.budget.StateBudget;
+import io.ottla.storage.retention.Arrivals;
 import io.ottla.wire.api.ErrorCode;
 import java.util.Collection;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class ProducerStateTable {
     private final UndoLog undoLog = new UndoLog();
     private final ProducerRoom room = new ProducerRoom();
     private ProducerSettings settings;
+    private Arrivals arrivals = Arrivals.NONE;
     private long endOffset;
     private CopiedPast copied = CopiedPast.NONE;
 
@@ -45,6 +47,18 @@ public final class ProducerStateTable {
     /** Replaces the settings. */
     public void configure(ProducerSettings newSettings) {
         this.settings = newSettings;
+    }
+
+    /** Makes the expiry of a producer count from the arrival of its last batch, if that batch has an older timestamp. */
+    public void useArrivals(Arrivals ofLog) {
+        arrivals = ofLog;
+    }
+
+    /** An empty table with the same rules, for a replay of the log. */
+    public ProducerStateTable forReplay() {
+        ProducerStateTable empty = new ProducerStateTable(partition, settings);
+        empty.useArrivals(arrivals);
+        return empty;
     }
 
     // The budget.
@@ -191,7 +205,7 @@ public final class ProducerStateTable {
             if (records.transactional()) {
                 verifications.recordsAppended(records.producerId());
             }
-            if (state.append(records)) {
+            if (state.append(records, arrivals.timeMsAt(records.lastOffset()))) {
                 transactions.begin(records.producerId(), records.firstOffset());
             }
             advanceTo(records.lastOffset() + 1);

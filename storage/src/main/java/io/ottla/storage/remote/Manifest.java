@@ -4,6 +4,7 @@ import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.JsonFields;
 import io.ottla.storage.json.JsonObject;
+import io.ottla.storage.retention.Arrivals;
 import io.ottla.wire.io.Uuid;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -14,6 +15,9 @@ import java.util.Map;
 public final class Manifest {
     /** The plug-in downloads a segment in chunks of the size that its manifest names. */
     private static final int CHUNK_BYTES = 4 << 20;
+
+    /** A field of our own. It lies in the part of the manifest that Aiven's plug-in does not read. */
+    private static final String ARRIVED = "ottlaArrivedMs";
 
     private Manifest() {}
 
@@ -60,7 +64,7 @@ public final class Manifest {
                 .put("id", segment.id().toString());
         JsonObject epochs = new JsonObject();
         segment.epochs().forEach(entry -> epochs.put(Integer.toString(entry.epoch()), entry.startOffset()));
-        return new JsonObject()
+        JsonObject metadata = new JsonObject()
                 .put("remoteLogSegmentId", id)
                 .put("startOffset", segment.baseOffset())
                 .put("endOffset", segment.nextOffset() - 1)
@@ -69,6 +73,7 @@ public final class Manifest {
                 .put("eventTimestampMs", segment.uploadedMs())
                 .put("segmentLeaderEpochs", epochs)
                 .put("txnIdxEmpty", !segment.hasAbortedTransactions());
+        return segment.arrivedMs() < 0 ? metadata : metadata.put(ARRIVED, segment.arrivedMs());
     }
 
     /** @throws IllegalArgumentException with the reason why the segment cannot be used */
@@ -104,7 +109,8 @@ public final class Manifest {
                 epochs(metadata.object("segmentLeaderEpochs")),
                 places(manifest.object("segmentIndexes")),
                 metadata.integer("brokerId"),
-                metadata.number("eventTimestampMs"));
+                metadata.number("eventTimestampMs"),
+                metadata.has(ARRIVED) ? metadata.number(ARRIVED) : Arrivals.NO_TIME);
     }
 
     private static List<EpochEntry> epochs(JsonFields starts) {

@@ -34,7 +34,9 @@ public final class RemoteRetention {
     }
 
     private static long newestMs(RemoteSegment segment) {
-        return segment.maxTimestampMs() < 0 ? segment.uploadedMs() : segment.maxTimestampMs();
+        return segment.maxTimestampMs() < 0
+                ? segment.uploadedMs()
+                : Math.max(segment.maxTimestampMs(), segment.arrivedMs());
     }
 
     /** Counts back from the local start. A segment that overlaps counted records is left out, so none counts twice. */

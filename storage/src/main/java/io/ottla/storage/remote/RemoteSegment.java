@@ -14,6 +14,7 @@ import java.util.Map;
  * @param maxTimestampMs negative if no record has a timestamp
  * @param epochs the leader epochs within the segment, oldest first
  * @param indexes the place of each kind in the object {@code .indexes}
+ * @param arrivedMs the arrival of its last record, if that is after all its timestamps; otherwise negative
  */
 public record RemoteSegment(
         RemotePartition partition,
@@ -25,7 +26,8 @@ public record RemoteSegment(
         List<EpochEntry> epochs,
         Map<IndexKind, Place> indexes,
         int brokerId,
-        long uploadedMs) {
+        long uploadedMs,
+        long arrivedMs) {
 
     public record Place(int position, int sizeBytes) {
         public static final Place NONE = new Place(0, 0);

@@ -35,9 +35,16 @@ public record Retention(long retentionMs, long retentionBytes) {
      * segment. An empty last segment always stays.
      *
      * @param sizeBytes of all segments together
+     * @param arrivals keep records with old timestamps from expiring by age
      * @param countMax limits the result, and the work
      */
-    public int count(List<? extends Segment> segments, long sizeBytes, Bounds bounds, int countMax, long nowMs)
+    public int count(
+            List<? extends Segment> segments,
+            long sizeBytes,
+            Bounds bounds,
+            Arrivals arrivals,
+            int countMax,
+            long nowMs)
             throws IOException {
         IntPredicate mayGo = index -> index < countMax && isDeletable(segments, index, bounds);
         long excess = sizeBytes - retentionBytes;
@@ -56,10 +63,15 @@ public record Retention(long retentionMs, long retentionBytes) {
         }
         while (retentionMs >= 0
                 && mayGo.test(count)
-                && nowMs - segments.get(count).newestMs() > retentionMs) {
+                && nowMs - segments.get(count).newestMs() > retentionMs
+                && endOf(segments, count, bounds) <= arrivals.firstOffsetSince(nowMs - retentionMs)) {
             count++;
         }
         return count;
+    }
+
+    private static long endOf(List<? extends Segment> segments, int index, Bounds bounds) {
+        return index + 1 < segments.size() ? segments.get(index + 1).baseOffset() : bounds.logEndOffset();
     }
 
     private static boolean isDeletable(List<? extends Segment> segments, int index, Bounds bounds) {

@@ -63,6 +63,7 @@ public final class LogTestBed {
     public PartitionLog log;
     public long nowMs = 1_000_000;
     public final AtomicLong latestExpiryMs = new AtomicLong(Long.MAX_VALUE);
+    boolean notesArrivals;
     Optional<Journal> journal = Optional.empty();
     OptionalLong cleanedOffset = OptionalLong.empty();
 
@@ -151,6 +152,7 @@ public final class LogTestBed {
         var environment = new LogEnvironment(files, deletions, new Random(1), SpaceReserve.DEFAULT, 1L << 30, budget);
         journal.ifPresent(given -> environment.useJournals(logDir -> Optional.of(given)));
         environment.expireBy(latestExpiryMs::get);
+        environment.noteArrivals(notesArrivals);
         log = new PartitionLog(found, config(), environment);
         return this;
     }

@@ -41,8 +41,8 @@ class PackedProducersTest {
             } else {
                 var records = new ProducerAppend.Records(
                         id, (short) 1, 0, random.nextInt(), offset, offset + step, random.nextLong(), choice == 2);
-                model.computeIfAbsent(id, ProducerState::new).append(records);
-                map.edit(id).append(records);
+                model.computeIfAbsent(id, ProducerState::new).append(records, -1);
+                map.edit(id).append(records, -1);
             }
             map.packIfDue(true);
             assertThat(map.size()).isEqualTo(model.size());

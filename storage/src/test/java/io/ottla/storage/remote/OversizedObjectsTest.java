@@ -61,7 +61,17 @@ class OversizedObjectsTest {
                 .mapToObj(epoch -> new EpochEntry(epoch, offset))
                 .toList();
         var segment = new RemoteSegment(
-                ORDERS, new Uuid(3, offset), offset, offset + 1, 1, 0, entries, JoinedIndexes.placesOf(files), 1, 0);
+                ORDERS,
+                new Uuid(3, offset),
+                offset,
+                offset + 1,
+                1,
+                0,
+                entries,
+                JoinedIndexes.placesOf(files),
+                1,
+                0,
+                -1);
         try (var writer = new SegmentWriter(bucket, ORDERS, offset, segment.id())) {
             writer.putLog(ObjectBody.of(new byte[1]));
             writer.putIndexes(segment, files);

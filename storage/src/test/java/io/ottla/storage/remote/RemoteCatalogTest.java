@@ -20,7 +20,7 @@ class RemoteCatalogTest {
     private static RemoteSegment segment(Lineage log, int from, int to) {
         var partition = new RemotePartition("t", Uuid.ZERO, 0);
         return new RemoteSegment(
-                partition, new Uuid(from, to), from, to, to - from, to, log.within(from, to), Map.of(), 1, 0);
+                partition, new Uuid(from, to), from, to, to - from, to, log.within(from, to), Map.of(), 1, 0, -1);
     }
 
     private static RemoteCatalog straight(int... bounds) {

@@ -37,7 +37,7 @@ class RetentionTest {
     @Test
     void keepsOldSegmentsAfterAYoungOne() throws IOException {
         List<Segment> reversed = List.of(new Segment(0, 1, NOW), new Segment(10, 1, 0), new Segment(20, 1, 0));
-        assertThat(new Retention(1_000, -1).count(reversed, 300, new Bounds(0, 30, 30), 3, NOW))
+        assertThat(new Retention(1_000, -1).count(reversed, 300, new Bounds(0, 30, 30), Arrivals.NONE, 3, NOW))
                 .isZero();
     }
 
@@ -76,12 +76,17 @@ class RetentionTest {
     @Test
     void keepsAnEmptyLastSegment() throws IOException {
         List<Segment> withEmpty = List.of(new Segment(0, 100, 0), new Segment(10, 0, 0));
-        assertThat(new Retention(0, 0).count(withEmpty, 100, new Bounds(0, 10, 10), 2, NOW))
+        assertThat(new Retention(0, 0).count(withEmpty, 100, new Bounds(0, 10, 10), Arrivals.NONE, 2, NOW))
                 .isEqualTo(1);
     }
 
     private int count(Retention retention, Bounds bounds) throws IOException {
         return retention.count(
-                segments, segments.stream().mapToLong(Segment::sizeBytes).sum(), bounds, segments.size(), NOW);
+                segments,
+                segments.stream().mapToLong(Segment::sizeBytes).sum(),
+                bounds,
+                Arrivals.NONE,
+                segments.size(),
+                NOW);
     }
 }

@@ -162,6 +162,10 @@ public final class PrivateTags {
     @CarriedBy({FetchRequest.class, FetchResponse.class, ListOffsetsRequest.class, ListOffsetsResponse.class})
     public static final int WAITING_RECORDS = 15_010;
 
+    /** Tells a follower when records with old timestamps have arrived. */
+    @CarriedBy(FetchResponse.PartitionData.class)
+    public static final int ARRIVALS = 15_004;
+
     /** Asks the coordinators if they know a transaction that is open in a partition. */
     @CarriedBy({ListTransactionsRequest.class, ListTransactionsResponse.class})
     public static final int ORPHANS = 15_000;

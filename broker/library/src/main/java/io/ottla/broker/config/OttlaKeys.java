@@ -65,6 +65,9 @@ final class OttlaKeys {
     /** How long tombstones and markers outlast {@code delete.retention.ms} while a replica lacks them. */
     static final String TOMBSTONE_HOLD_MS = "ottla.tombstone.hold.ms";
 
+    /** Whether the age of a record with an old timestamp counts from its arrival. */
+    static final String RETENTION_FROM_ARRIVAL = "ottla.retention.from.arrival.enable";
+
     /** The topics that a broker creates at its start. */
     static final String PROVISION_TOPICS = "ottla.provision.topics";
 
@@ -103,6 +106,7 @@ final class OttlaKeys {
             PluginThreads.TIMEOUT_KEY,
             SCRUB_INTERVAL_MS,
             TOMBSTONE_HOLD_MS,
+            RETENTION_FROM_ARRIVAL,
             StateBudget.KEY,
             DISK_RESERVE_BYTES,
             METRICS_LISTENER,
@@ -189,6 +193,10 @@ final class OttlaKeys {
     static long tombstoneHoldMs(Map<String, String> given) {
         return number(given, TOMBSTONE_HOLD_MS, "a whole number of milliseconds, 0 or more")
                 .orElse(WEEK_MS);
+    }
+
+    static boolean retainsFromArrival(Map<String, String> given) {
+        return flag(given, RETENTION_FROM_ARRIVAL, false);
     }
 
     static long stateBytesMax(Map<String, String> given) {

@@ -43,6 +43,10 @@ public final class SafeDefaults {
                 "Where min.insync.replicas has its default, a topic with three replicas or more needs two of them for acks=all"),
 
         // Retention and offsets
+        new Row(
+                OttlaKeys.RETENTION_FROM_ARRIVAL,
+                "true",
+                "Records with old timestamps stay for the whole retention after their arrival, and take disk space meanwhile"),
 
         // Share groups
         new Row(

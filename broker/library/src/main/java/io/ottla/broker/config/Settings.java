@@ -138,6 +138,11 @@ public record Settings(
         return OttlaKeys.tombstoneHoldMs(configs.given());
     }
 
+    /** True if the age of a record counts from its arrival, where that is later than its timestamp. */
+    public boolean retainsFromArrival() {
+        return OttlaKeys.retainsFromArrival(configs.given());
+    }
+
     /** The largest size of each data folder's journal; 0 for none. */
     public long journalBytesMax() {
         return OttlaKeys.journalBytesMax(configs.given());

@@ -214,6 +214,7 @@ final class SettingsReader {
         OttlaKeys.compressionCheck(given);
         OttlaKeys.scrubIntervalMs(given);
         OttlaKeys.tombstoneHoldMs(given);
+        OttlaKeys.retainsFromArrival(given);
         OttlaKeys.journalBytesMax(given);
         OttlaKeys.stateBytesMax(given);
         OttlaKeys.accountsTraffic(given);

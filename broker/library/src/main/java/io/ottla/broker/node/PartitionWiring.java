@@ -72,6 +72,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
                 node.machine().segmentFilesMax(),
                 node.machine().pageCacheBytes(),
                 node.budget());
+        environments.noteArrivals(node.settings().retainsFromArrival());
         PartitionStore store = new PartitionStore(
                 emptyView(node.settings(), Ids.random(node.random()), dirs.clusterId()),
                 shards,

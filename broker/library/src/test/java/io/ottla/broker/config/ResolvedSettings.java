@@ -98,6 +98,7 @@ final class ResolvedSettings {
                 settings.compressionCheck(),
                 settings.scrubIntervalMs(),
                 settings.tombstoneHoldMs(),
+                settings.retainsFromArrival(),
                 settings.journalBytesMax(),
                 settings.stateBytesMax(),
                 BalanceSettings.of(settings.configs().given()),

@@ -68,7 +68,8 @@ record UploadJob(Term term, Uuid id, ClosedSegment closed, SegmentUpload files, 
                 log.within(closed.baseOffset(), closed.nextOffset()),
                 indexes,
                 term.tiering().view().nodeId(),
-                nowMs);
+                nowMs,
+                closed.arrivedMs());
     }
 
     private ObjectBody body(DiskFile file, Waiting waiting) {

@@ -27,6 +27,11 @@ public record AppendRequest(AppendOrigin origin, int leaderEpoch, long nowMs, lo
         return origin != AppendOrigin.REPLICATION;
     }
 
+    /** True if the batch is new in this cluster. */
+    boolean isArrival() {
+        return origin != AppendOrigin.REPLICATION;
+    }
+
     /** True if {@code message.timestamp.type} applies to the batch. */
     boolean givesTimestamps() {
         return origin == AppendOrigin.CLIENT || origin == AppendOrigin.COORDINATOR;

@@ -165,6 +165,9 @@ public final class LogAppender implements LogGuard.Staging {
         boolean stampTime = log.config().logAppendTime() && request.givesTimestamps();
         long maxTimestamp = stampTime ? request.nowMs() : batch.maxTimestamp();
         long lastOffset = firstOffset + batch.lastOffsetDelta();
+        if (request.isArrival()) {
+            LogArrivals.note(log, firstOffset, maxTimestamp, request.nowMs());
+        }
         if (mustRoll(batch.sizeInBytes(), lastOffset, maxTimestamp, request.nowMs())) {
             rollBefore(firstOffset, request.nowMs());
         }
@@ -189,7 +192,7 @@ public final class LogAppender implements LogGuard.Staging {
             log.producers.advanceTo(stagedEndOffset);
         }
         if (request.origin().isCopy()) {
-            log.producers.thinOutCopy(maxTimestamp, request.nowMs());
+            log.producers.thinOutCopy(orArrival(maxTimestamp, lastOffset), request.nowMs());
         }
         return new StageResult.Appended(
                 firstOffset, lastOffset, stampTime ? request.nowMs() : StageResult.NO_TIMESTAMP, log.logStartOffset());
@@ -244,9 +247,11 @@ public final class LogAppender implements LogGuard.Staging {
         if (!isEndReadable || bytes > log.config().segments().bytes()) {
             return true;
         }
-        // The segment's age is measured by the timestamps of its batches, or by the clock if they have none.
+        // The segment's age is measured by the times of its batches, or by the clock if they have no timestamps.
         long firstTimestamp = active.sizeBytes() == 0 ? stagedFirstTimestamp : active.firstTimestamp();
-        long waitedMs = firstTimestamp >= 0 ? maxTimestamp - firstTimestamp : nowMs - active.createdMs();
+        long waitedMs = firstTimestamp >= 0
+                ? orArrival(maxTimestamp, lastOffset) - orArrival(firstTimestamp, active.baseOffset())
+                : nowMs - active.createdMs();
         // Compaction has merged the leader's old segments. A copy of them would otherwise get one for each segment.ms
         // of years.
         boolean isCleaned = lastOffset < log.marks().offset(Mark.CLEANED);
@@ -255,6 +260,11 @@ public final class LogAppender implements LogGuard.Staging {
         }
         return !active.canIndex(
                 writer.staged().count() + 1, log.config().segments().indexBytes());
+    }
+
+    /** The time from which the age of a batch counts. */
+    private long orArrival(long timestamp, long offset) {
+        return Math.max(timestamp, log.marks().arrivals().timeMsAt(offset));
     }
 
     /** Writes all staged batches. */

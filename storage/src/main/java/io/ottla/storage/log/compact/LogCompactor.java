@@ -157,16 +157,19 @@ public final class LogCompactor {
         if (log.segments.count() < 2 || !canBegin(nowMs)) {
             return Optional.empty();
         }
+        long expiryMs = log.environment.expiryMs(nowMs);
+        long minLagMs = log.config().compaction().minLagMs();
+        long youngOffset = minLagMs > 0 ? log.marks().arrivals().firstOffsetSince(expiryMs - minLagMs) : Long.MAX_VALUE;
         return Optional.of(DirtyRange.of(
                 log.segments.view(),
                 new DirtyRange.Bounds(
                         log.logStartOffset(),
-                        limitOffset(),
+                        Math.min(limitOffset(), youngOffset),
                         log.logEndOffset(),
                         cleanedOffset,
                         log.segments.sizeBytes()),
                 log.config().compaction(),
-                log.environment.expiryMs(nowMs)));
+                expiryMs));
     }
 
     /** A damaged replica may lack a marker. An aborted record would then replace the committed value of its key. */

@@ -210,7 +210,7 @@ public final class LogRetention {
         if (segment.newestMs() < oldestKeptMs) {
             confirmNewest(index, nowMs);
         }
-        return segment.newestMs() < oldestKeptMs;
+        return Math.max(segment.newestMs(), log.marks().arrivals().timeMsAt(committed - 1)) < oldestKeptMs;
     }
 
     private void confirmNewest(int index, long nowMs) throws IOException {
@@ -304,6 +304,7 @@ public final class LogRetention {
                 log.segments.view(),
                 log.segments.sizeBytes(),
                 new Retention.Bounds(log.logStartOffset(), limitOf(log), log.logEndOffset()),
+                log.marks().arrivals(),
                 countMax,
                 log.environment.expiryMs(nowMs));
     }

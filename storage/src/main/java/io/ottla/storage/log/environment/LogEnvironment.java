@@ -39,6 +39,7 @@ public final class LogEnvironment {
     private DiskJobs jobs;
     private Writebacks writebacks = (partition, range) -> {};
     private long dirtyBytesMax;
+    private boolean notesArrivals;
     private Consumer<Preload> preloads = preload -> {};
     private LongSupplier latestExpiryMs = () -> Long.MAX_VALUE;
     private final LastWrites lastWrites = new LastWrites(() -> latestExpiryMs.getAsLong());
@@ -112,6 +113,15 @@ public final class LogEnvironment {
     /** The time by which records and files are old enough to go. */
     public long expiryMs(long nowMs) {
         return Math.min(nowMs, latestExpiryMs.getAsLong());
+    }
+
+    /** Decides if the logs note the arrival of records with old timestamps, so that their age counts from then. */
+    public void noteArrivals(boolean notes) {
+        notesArrivals = notes;
+    }
+
+    public boolean notesArrivals() {
+        return notesArrivals;
     }
 
     /** @param given finds the journal of a data folder by its absolute path */

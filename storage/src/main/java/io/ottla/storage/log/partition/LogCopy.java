@@ -325,6 +325,7 @@ public final class LogCopy {
         log.epochs().entries().forEach(entry -> copy.epochs().assign(entry.epoch(), entry.startOffset()));
         log.cuts().gaps().source().ifPresent(copy.cuts().gaps()::note);
         log.compactor().marks().copyTo(copy.compactor().marks());
+        copy.arrivals().copy(log.arrivals().get(), 0);
     }
 
     /** Syncs the copy to disk. */

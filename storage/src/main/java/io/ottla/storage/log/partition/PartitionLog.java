@@ -12,6 +12,7 @@ import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.append.AppendRequest;
 import io.ottla.storage.log.append.BackgroundWrites;
 import io.ottla.storage.log.append.LogAppender;
+import io.ottla.storage.log.append.LogArrivals;
 import io.ottla.storage.log.append.StageResult;
 import io.ottla.storage.log.compact.LogCompactor;
 import io.ottla.storage.log.cut.LogCuts;
@@ -201,6 +202,10 @@ public final class PartitionLog {
 
     public BackgroundWrites writes() {
         return new BackgroundWrites(log, appender.writer());
+    }
+
+    public LogArrivals arrivals() {
+        return new LogArrivals(log, guard);
     }
 
     public LogCompactor compactor() {

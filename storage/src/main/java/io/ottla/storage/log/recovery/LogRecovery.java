@@ -89,6 +89,7 @@ public final class LogRecovery {
         this.inspection = new SegmentInspection(disk, folder, files);
         this.epochs = new EpochRecovery(disk, folder);
         this.producers = new ProducerRecovery(disk, request, folder.baseOffsets(Kind.PRODUCER_SNAPSHOT), health);
+        producers.producers().useArrivals(folder.marks().arrivals());
         this.cut = new CutRecords(disk, request.folder(), request.nowMs());
     }
 

@@ -177,7 +177,7 @@ public final class LogRebuilds {
     private List<AbortedTransaction> replayProducers(LogSegment active, long nowMs) throws IOException {
         long baseOffset = active.baseOffset();
         log.snapshots.deleteAfter(baseOffset);
-        ProducerStateTable replayed = new ProducerStateTable(log.partition, log.producers.settings());
+        ProducerStateTable replayed = log.producers.forReplay();
         new ProducerReplay(replayed, log.snapshots, log.health)
                 .rebuild(log.segments, Math.min(baseOffset, log.logStartOffset()), baseOffset, nowMs);
         List<AbortedTransaction> aborted = new ArrayList<>();

@@ -38,7 +38,7 @@ final class RepairedProducers {
 
     /** Called on the log's thread. */
     RepairedProducers(LogState log, long cleanedOffset, long nowMs) {
-        this.replayed = new ProducerStateTable(log.partition, log.producers.settings());
+        this.replayed = log.producers.forReplay();
         this.snapshots = new ProducerSnapshotFiles(log.environment.disk(), log.folder, log.snapshots.offsets());
         this.expirationMs = log.producers.settings().producerIdExpirationMs();
         this.nowMs = nowMs;

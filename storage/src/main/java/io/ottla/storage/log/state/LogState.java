@@ -103,6 +103,7 @@ public final class LogState {
         health.noteProducersRebuilt();
         this.segmentList = new SegmentListFile(this, files);
         this.markFiles = new MarkFiles(this, files.marks());
+        producers.useArrivals(files.marks().arrivals());
         this.snapshots = new ProducerSnapshotFiles(environment.disk(), folder, files.snapshots());
         for (SegmentFacts facts : files.segments()) {
             segments.add(new LogSegment(environment.files(), folder, facts, files.recoveredMs(), drawJitterMs()));

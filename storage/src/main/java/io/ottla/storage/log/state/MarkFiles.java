@@ -3,6 +3,7 @@ package io.ottla.storage.log.state;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.TierConfig;
+import io.ottla.storage.retention.Arrivals;
 import java.io.IOException;
 import java.util.List;
 
@@ -37,6 +38,15 @@ public final class MarkFiles {
                 progress.fetchedEndOffset(),
                 progress.cleanedOffset(),
                 progress.unfitEndOffset());
+    }
+
+    /** Also drops the steps of deleted records. The manifests have those of uploaded segments. */
+    public void store(Arrivals arrivals) throws IOException {
+        if (!arrivals.equals(marks.arrivals())) {
+            marks = marks.store(arrivals.from(log.localStartOffset()).thinnedOut(), log.environment.disk(), log.folder);
+            log.producers.useArrivals(marks.arrivals());
+            log.noteNamesChanged();
+        }
     }
 
     /** Notes the removed offset of a log that has no file for it. */

@@ -32,6 +32,7 @@ public final class ProducerReplay implements BatchVisitor {
     /** The producers of a log at an earlier offset, with those that have expired since. */
     public static ProducerSnapshot stateAt(LogState log, long offset) throws IOException {
         ProducerStateTable then = new ProducerStateTable(log.partition, ProducerSettings.DEFAULTS);
+        then.useArrivals(log.marks().arrivals());
         new ProducerReplay(then, log.snapshots, new LogHealth(LogCondition.SOUND))
                 .rebuild(log.segments, log.logStartOffset(), offset, 0);
         return then.snapshot();

@@ -46,7 +46,7 @@ public final class ReplayTask {
         this.logStartOffset = log.logStartOffset();
         this.endOffset = endOffset;
         this.nowMs = nowMs;
-        this.producers = new ProducerStateTable(log.partition, log.producers.settings());
+        this.producers = log.producers.forReplay();
     }
 
     /** Empty if a truncation to {@code endOffset} has little to read. */

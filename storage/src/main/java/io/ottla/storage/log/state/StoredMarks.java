@@ -2,6 +2,7 @@ package io.ottla.storage.log.state;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.Rebuild;
+import io.ottla.storage.retention.Arrivals;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -15,8 +16,8 @@ import java.util.Optional;
  *
  * @param unstoredOffset the removed offset while it has no file, as in a log without other replicas
  */
-public record StoredMarks(Map<Mark, List<Long>> files, long unstoredOffset) {
-    private static final StoredMarks NONE = new StoredMarks(Map.of(), 0);
+public record StoredMarks(Map<Mark, List<Long>> files, long unstoredOffset, Arrivals arrivals) {
+    private static final StoredMarks NONE = new StoredMarks(Map.of(), 0, Arrivals.NONE);
 
     /** Returns the marks in a folder with these files. Of several, only the one that promises least stays. */
     public static StoredMarks take(Disk disk, Path folder, List<String> names) throws IOException {
@@ -28,7 +29,8 @@ public record StoredMarks(Map<Mark, List<Long>> files, long unstoredOffset) {
                 }
             }
         }
-        return files.isEmpty() ? NONE : new StoredMarks(files, 0);
+        Arrivals arrivals = ArrivalFiles.take(disk, folder, names);
+        return files.isEmpty() && arrivals.isEmpty() ? NONE : new StoredMarks(files, 0, arrivals);
     }
 
     public Optional<List<Long>> numbers(Mark mark) {
@@ -49,7 +51,12 @@ public record StoredMarks(Map<Mark, List<Long>> files, long unstoredOffset) {
     }
 
     public StoredMarks withUnstored(long removedOffset) {
-        return new StoredMarks(files, removedOffset);
+        return new StoredMarks(files, removedOffset, arrivals);
+    }
+
+    StoredMarks store(Arrivals next, Disk disk, Path folder) throws IOException {
+        ArrivalFiles.change(arrivals.steps(), next.steps(), disk, folder);
+        return new StoredMarks(files, unstoredOffset, next);
     }
 
     /** Creates or renames a mark's file, or deletes it if there are no numbers. Returns the new marks. */
@@ -73,6 +80,6 @@ public record StoredMarks(Map<Mark, List<Long>> files, long unstoredOffset) {
         Map<Mark, List<Long>> changed = new EnumMap<>(Mark.class);
         changed.putAll(files);
         changed.compute(mark, (same, before) -> numbers.isEmpty() ? null : numbers);
-        return new StoredMarks(changed, unstoredOffset);
+        return new StoredMarks(changed, unstoredOffset, arrivals);
     }
 }

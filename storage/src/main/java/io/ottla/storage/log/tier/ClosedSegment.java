@@ -5,5 +5,6 @@ package io.ottla.storage.log.tier;
  *
  * @param nextOffset the base offset of the segment after it
  * @param newestMs the largest timestamp; if the records have none, the time of the last write
+ * @param arrivedMs the arrival of its last record, if that is after {@code newestMs}; otherwise negative
  */
-public record ClosedSegment(long baseOffset, long nextOffset, int sizeBytes, long newestMs) {}
+public record ClosedSegment(long baseOffset, long nextOffset, int sizeBytes, long newestMs, long arrivedMs) {}

@@ -8,6 +8,7 @@ import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.ProducerReplay;
+import io.ottla.storage.retention.Arrivals;
 import io.ottla.storage.segment.LogSegment;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,8 +79,15 @@ public final class LogTier {
             List<ClosedSegment> closed = new ArrayList<>();
             for (int i = Math.max(0, log.segments.floor(offset)); i < log.segments.count() - 1; i++) {
                 LogSegment segment = log.segments.get(i);
+                long endOffset = log.endOfSegment(i);
+                long newestMs = segment.newestMs();
+                long arrivedMs = log.marks().arrivals().timeMsAt(endOffset - 1);
                 closed.add(new ClosedSegment(
-                        segment.baseOffset(), log.endOfSegment(i), segment.sizeBytes(), segment.newestMs()));
+                        segment.baseOffset(),
+                        endOffset,
+                        segment.sizeBytes(),
+                        newestMs,
+                        arrivedMs > newestMs ? arrivedMs : Arrivals.NO_TIME));
             }
             return closed;
         });

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.follow;
 
+import io.ottla.broker.data.partition.ArrivalNews;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
@@ -114,6 +115,9 @@ final class AnswerAppends {
 
     private LogCopier.Staged stage(Piece piece, ShardTurn turn) {
         BooleanSupplier mayPassGap = gaps.answered(piece.one(), piece.data(), piece.records(), request.sentMs(), turn);
+        if (piece.records().hasRemaining()) {
+            piece.one().partition().log().arrivals().copy(ArrivalNews.in(piece.data()), piece.endOffset());
+        }
         return LogCopier.stage(piece, mayPassGap, budget, turn.nowMs());
     }
 }

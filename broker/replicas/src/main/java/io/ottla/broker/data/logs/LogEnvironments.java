@@ -30,6 +30,7 @@ public final class LogEnvironments {
     private final int openFilesOfShard;
     private final long pageCacheOfShard;
     private final long dirtyBytesOfShard;
+    private volatile boolean notesArrivals;
 
     /**
      * @param random the source of random numbers for logs, safe for many threads
@@ -52,11 +53,17 @@ public final class LogEnvironments {
         this.dirtyBytesOfShard = Math.min(DIRTY_BYTES_MAX, pageCacheBytes / CACHE_PER_DIRTY) / shards;
     }
 
+    /** See {@link LogEnvironment#noteArrivals}. Call this before the shards get their environments. */
+    public void noteArrivals(boolean notes) {
+        notesArrivals = notes;
+    }
+
     /** An environment for all logs of a shard. */
     LogEnvironment ofShard() {
         LogEnvironment environment = create(openFilesOfShard);
         environment.useJournals(dirs.journals()::of);
         environment.useJobs(jobs);
+        environment.noteArrivals(notesArrivals);
         environment.limitDirtyBytes(dirtyBytesOfShard);
         return environment;
     }

@@ -3,9 +3,9 @@ package io.ottla.broker.api.fetch;
 import io.ottla.broker.api.discovery.CurrentLeader;
 import io.ottla.broker.data.fetchsession.FetchAnswer;
 import io.ottla.broker.data.fetchsession.FetchTarget;
+import io.ottla.broker.data.partition.ArrivalNews;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
-import io.ottla.broker.data.partition.CompactionNews;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.BufferRecords;
@@ -17,7 +17,6 @@ import io.ottla.wire.message.FetchResponse.PartitionData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** Builds the response to a fetch, in one version. */
@@ -79,19 +78,26 @@ final class FetchAnswers {
                 .logStartOffset(fetched.logStartOffset())
                 .abortedTransactions(aborted(fetched.aborted()))
                 .records(fetched.records() == null ? BufferRecords.EMPTY : fetched.records());
-        Optional<CompactionNews> compaction = fetched.offsets().compaction();
-        if (compaction.isPresent() && version >= FIRST_VERSION_WITH_TAGS) {
-            RawTaggedField update = compaction.get().toField();
-            data.unknownTaggedFields(fetched.offsets()
-                    .gap()
-                    .map(gap -> List.of(update, gap.toField()))
-                    .orElse(List.of(update)));
+        FetchedRecords.Offsets offsets = fetched.offsets();
+        if ((offsets.compaction().isPresent() || !offsets.arrivals().isEmpty()) && version >= FIRST_VERSION_WITH_TAGS) {
+            data.unknownTaggedFields(newsOf(offsets));
         }
         fetched.readReplica().ifPresent(data::preferredReadReplica);
         fetched.divergingEpoch()
                 .ifPresent(end -> data.divergingEpoch(
                         new FetchResponse.EpochEndOffset().epoch(end.epoch()).endOffset(end.endOffset())));
         return data;
+    }
+
+    /** The fields for another replica, in the order of their tags. */
+    private static List<RawTaggedField> newsOf(FetchedRecords.Offsets offsets) {
+        List<RawTaggedField> fields = new ArrayList<>(3);
+        offsets.compaction().ifPresent(news -> fields.add(news.toField()));
+        offsets.gap().ifPresent(gap -> fields.add(gap.toField()));
+        if (!offsets.arrivals().isEmpty()) {
+            fields.add(ArrivalNews.toField(offsets.arrivals()));
+        }
+        return fields;
     }
 
     private short errorCode(ErrorCode error) {

@@ -6,6 +6,7 @@ import io.ottla.broker.data.partition.CompactionNews;
 import io.ottla.broker.data.partition.LeadingGap;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.read.LogSlice;
+import io.ottla.storage.retention.Arrivals;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
@@ -44,11 +45,16 @@ record FetchedRecords(
             long lastStableOffset,
             long logStartOffset,
             Optional<CompactionNews> compaction,
-            Optional<LeadingGap> gap) {
-        static final Offsets UNKNOWN = new Offsets(-1, -1, -1, Optional.empty(), Optional.empty());
+            Optional<LeadingGap> gap,
+            Arrivals arrivals) {
+        static final Offsets UNKNOWN = new Offsets(-1, -1, -1, Optional.empty(), Optional.empty(), Arrivals.NONE);
 
         Offsets with(Optional<LeadingGap> found) {
-            return new Offsets(highWatermark, lastStableOffset, logStartOffset, compaction, found);
+            return new Offsets(highWatermark, lastStableOffset, logStartOffset, compaction, found, arrivals);
+        }
+
+        Offsets with(Arrivals ofRecords) {
+            return new Offsets(highWatermark, lastStableOffset, logStartOffset, compaction, gap, ofRecords);
         }
     }
 

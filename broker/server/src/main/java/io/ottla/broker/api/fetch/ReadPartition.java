@@ -14,6 +14,7 @@ import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.read.AtLeast;
 import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.log.read.ReadResult;
+import io.ottla.storage.retention.Arrivals;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
@@ -79,7 +80,9 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
         return new FetchedRecords(
                 asked.target(),
                 ErrorCode.NONE,
-                offsets,
+                terms.fromFollower() && !slice.isEmpty()
+                        ? offsets.with(partition.log().arrivals().get().from(asked.fetchOffset()))
+                        : offsets,
                 slice.isEmpty() ? null : slice,
                 aborted(batches, slice),
                 Optional.empty(),
@@ -215,7 +218,8 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 Math.min(limit, partition.log().lastStableOffset()),
                 partition.log().logStartOffset(),
                 terms.fromFollower() || terms.isForRepair() ? CompactionNews.of(partition) : Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Arrivals.NONE);
     }
 
     /** The error for this fetch, or {@link ErrorCode#NONE}. */

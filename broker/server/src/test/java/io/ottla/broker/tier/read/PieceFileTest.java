@@ -42,8 +42,8 @@ class PieceFileTest {
         var bucket = new Bucket(
                 new FolderStore(new SimulatedDisk(1), folder, new Random(1)), new RemoteKeys(""), new ReadRoom(400));
         Uuid id = new Uuid(1, 2);
-        var segment =
-                new RemoteSegment(new RemotePartition("t", id, 0), id, 0, 1, log.length, 1, List.of(), Map.of(), 1, 1);
+        var segment = new RemoteSegment(
+                new RemotePartition("t", id, 0), id, 0, 1, log.length, 1, List.of(), Map.of(), 1, 1, -1);
         bucket.store().put(bucket.keys().log(segment), ObjectBody.of(log));
 
         assertThatThrownBy(() -> new Downloader(bucket, disk)
@@ -71,7 +71,7 @@ class PieceFileTest {
                 .putLong(batchBytes, 1);
         Uuid id = new Uuid(1, 2);
         var segment = new RemoteSegment(
-                new RemotePartition("t", id, 0), id, 0, 2, log.capacity(), 1, List.of(), Map.of(), 1, 1);
+                new RemotePartition("t", id, 0), id, 0, 2, log.capacity(), 1, List.of(), Map.of(), 1, 1, -1);
         bucket.store().put(bucket.keys().log(segment), ObjectBody.of(log.array()));
 
         Piece piece = new Downloader(bucket, disk)

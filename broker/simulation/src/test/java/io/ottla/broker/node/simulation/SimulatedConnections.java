@@ -149,7 +149,8 @@ final class SimulatedConnections implements PeerCalls {
                         .forEach(topic -> topic.partitions()
                                 .forEach(data -> data.unknownTaggedFields(data.unknownTaggedFields().stream()
                                         .filter(field -> field.tag() != PrivateTags.COMPACTION
-                                                && field.tag() != PrivateTags.LEADING_GAP)
+                                                && field.tag() != PrivateTags.LEADING_GAP
+                                                && field.tag() != PrivateTags.ARRIVALS)
                                         .toList())));
             }
             ByteBuffer bytes = ByteBuffer.allocate(response.size(version));
