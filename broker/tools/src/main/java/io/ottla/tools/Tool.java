@@ -1,5 +1,6 @@
 package io.ottla.tools;
 
+import io.ottla.option.KafkaOptions;
 import io.ottla.tools.probe.SecurityProbe;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -66,7 +67,8 @@ public final class Tool {
         boolean isShortAdminTool = isShort && !main.startsWith("io.ottla.");
         if (isShort && SHORT_FORMS.containsKey(main) && arguments.has("--help|-h")) {
             System.out.println(SHORT_FORMS.get(main)
-                    + "With options in place of these words, Kafka's tool runs. Its help follows.\n");
+                    + "With options in place of these words, Kafka's tool runs. A harmful change needs --force there too.\n"
+                    + "The tool's help follows.\n");
         }
         PlainErrors errors = new PlainErrors(System.err, isShortAdminTool);
         System.setErr(errors);
@@ -79,12 +81,20 @@ public final class Tool {
         if (main.equals(OwnTopicKeys.TOOL)) {
             OwnTopicKeys.allow(arguments);
         }
+        String[] passed = isShortAdminTool ? guarded(main, args) : args;
         // Reflection would wrap the tool's exception, and Java would print both.
         MethodHandles.publicLookup()
                 .findStatic(Class.forName(main), "main", MethodType.methodType(void.class, String[].class))
-                .invokeExact(args);
+                .invokeExact(passed);
         if (isShortAdminTool && errors.hasFailedRequest()) {
             System.exit(FAILED);
         }
+    }
+
+    /** The launcher has run the guard, which alone knows {@code --force}. */
+    private static String[] guarded(String main, String[] args) {
+        KafkaOptions options = KafkaOptions.of(List.of(args));
+        return options.forTool(main.equals(OwnTopicKeys.TOOL) && !options.has("create"))
+                .toArray(String[]::new);
     }
 }

@@ -23,11 +23,13 @@ class OwnTopicKeysTest {
             assertThat(misspelt.exitCode()).isEqualTo(1);
 
             ToolResult created = HttpAddressTest.ottla(topic + " --create --config ottla.delivery.delay.ms=5"
-                    + " --config retention.ms=7000 --config=ottla.deletion.protection.enabled=true");
+                    + " --config retention.ms=420000 --config=ottla.deletion.protection.enabled=true");
             assertThat(created.text()).contains("Created topic jobs");
             assertThat(HttpAddressTest.ottla(topic + " --describe").text())
                     .contains(
-                            "ottla.delivery.delay.ms=5", "retention.ms=7000", "ottla.deletion.protection.enabled=true");
+                            "ottla.delivery.delay.ms=5",
+                            "retention.ms=420000",
+                            "ottla.deletion.protection.enabled=true");
         }
     }
 }

@@ -206,7 +206,9 @@ class ProfileArgumentsTest {
         "kafka-features describe, false"
     })
     void aCommandThatMayChangeSomethingNamesItsProfile(String line, boolean isNamed) {
-        assertThat(run(line).errors()).isEqualTo(isNamed ? "ottla: using the profile prod at p:1\n" : "");
+        // The stand-in for Java also prints the arguments of a guard, whose output goes to the standard error.
+        assertThat(run(line).errors().replaceFirst("__guard .*\n", ""))
+                .isEqualTo(isNamed ? "ottla: using the profile prod at p:1\n" : "");
     }
 
     @ParameterizedTest

@@ -278,7 +278,7 @@ class RecordCommandsTest extends OnBothTargets {
     @Test
     void theLastMillionRecordsFitInASmallHeap() throws Exception {
         String topic = create(target, uniqueTopic("long"), Map.of());
-        String widen = "ottla topics $AT --alter --topic " + topic + " --partitions ";
+        String widen = "ottla topics $AT --force --alter --topic " + topic + " --partitions ";
         succeeds(widen + "7 && seq 4500000 | ottla write $AT " + topic + " && " + widen + "8");
 
         assertThat(succeeds("ottla read $AT --last 1000000 " + topic + " | wc -l")

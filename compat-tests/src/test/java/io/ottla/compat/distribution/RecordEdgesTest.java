@@ -145,7 +145,7 @@ class RecordEdgesTest {
                 + " sh \"$LAUNCHER\" read $AT anew -f --count 3 > followed & reader=$!;"
                 + " await() { until grep -q $1 followed; do kill -0 $reader || exit 9; sleep 0.1; done; };"
                 + " await 1; echo 2 | ottla write $AT anew; await 2; kill -STOP $reader;"
-                + " ottla topics --delete --topic anew --bootstrap-server " + broker.bootstrap() + ";"
+                + " ottla topics --delete --topic anew --force --bootstrap-server " + broker.bootstrap() + ";"
                 + " seq 11 20 | ottla write $AT anew; kill -CONT $reader; wait $reader");
 
         assertThat(Files.readAllLines(shell.folder().resolve("followed"))).containsExactly("1", "2");
@@ -231,7 +231,8 @@ class RecordEdgesTest {
         String fill = "seq -f %099g 100000 | ottla write $AT swapped";
 
         ToolResult result = shell.run(fill + "; ottla read $AT swapped | { head -c 1 > /dev/null; sleep 5;"
-                + " ottla topics --delete --topic swapped --bootstrap-server " + broker.bootstrap() + "; " + fill
+                + " ottla topics --delete --topic swapped --force --bootstrap-server " + broker.bootstrap() + "; "
+                + fill
                 + "; cat > /dev/null; }");
 
         assertThat(result.errors()).contains("created again");
@@ -242,8 +243,9 @@ class RecordEdgesTest {
     void aSlowWriteNamesPartitionsThatWereAddedMeanwhile() throws Exception {
         create("growing", 2, Map.of());
 
-        ToolResult result = shell.succeeds("{ seq 100000; sleep 2; ottla topics --alter --topic growing --partitions 3"
-                + " --bootstrap-server " + broker.bootstrap() + " >&2; } | ottla write $AT growing --key k");
+        ToolResult result =
+                shell.succeeds("{ seq 100000; sleep 2; ottla topics --alter --topic growing --force --partitions 3"
+                        + " --bootstrap-server " + broker.bootstrap() + " >&2; } | ottla write $AT growing --key k");
 
         assertThat(result.errors()).contains("has got more partitions");
     }

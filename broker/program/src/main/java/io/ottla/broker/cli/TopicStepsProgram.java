@@ -7,6 +7,7 @@ import io.ottla.broker.cli.listing.TopicTables;
 import io.ottla.broker.cli.manage.TopicChanges;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Topics.NewTopic;
+import io.ottla.broker.provision.plan.BriefRetention;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.TopicNames;
 import io.ottla.option.Arguments;
@@ -32,8 +33,8 @@ final class TopicStepsProgram extends ShortForm {
     private static final Option<Integer> REPLICAS = Option.integer(
                     "--replicas", "N", 1, Short.MAX_VALUE, "By default, the controllers' default.replication.factor.")
             .orShort("-r");
-    private static final Option<Boolean> IF_NOT_EXISTS =
-            Option.flag("--if-not-exists", "Leaves a topic that exists as it is.");
+    private static final Option<Boolean> IF_NOT_EXISTS = Option.flag(
+            "--if-not-exists", "Accepts a topic that exists, if it has the given partitions, replicas and settings.");
     private static final Option<List<String>> UNSET =
             Option.text("--unset", "KEY", "Returns a setting to its default.").commaSeparated();
     private static final Option<Boolean> INTERNAL =
@@ -55,7 +56,8 @@ final class TopicStepsProgram extends ShortForm {
                         "Creates topics, and waits until their leaders serve clients.",
                         "Example: ottla topics create orders -p 6 retention.ms=7d")
                 .with(Option.words("NAME... [KEY=VALUE...]", "The names, and the settings for all of these topics."))
-                .with(PARTITIONS, REPLICAS, IF_NOT_EXISTS);
+                .with(PARTITIONS, REPLICAS, IF_NOT_EXISTS)
+                .with(force("Also takes a retention that seems to lack its unit, such as retention.ms=168."));
         Usage alter = step(
                         "Changes settings of topics, or adds partitions. Other settings stay as they are.",
                         "Example: ottla topics alter orders retention.ms=30d retention.bytes=10GB")
@@ -113,10 +115,11 @@ final class TopicStepsProgram extends ShortForm {
         List<NewTopic> topics = names(parsed, words.names()).stream()
                 .map(name -> new NewTopic(name, partitions, replicas, words.settings()))
                 .toList();
-        return change(
-                parsed,
-                (client, outcome) ->
-                        new TopicChanges(client, ClientClock.REAL, outcome).create(topics, parsed.has(IF_NOT_EXISTS)));
+        return change(parsed, (client, outcome) -> {
+            BriefRetention.harms(words.bare())
+                    .forEach(harm -> outcome.harm(harm + ", and may lack a unit, as in 7d or 10GB"));
+            new TopicChanges(client, ClientClock.REAL, outcome).create(topics, parsed.has(IF_NOT_EXISTS));
+        });
     }
 
     private int alter(Arguments parsed) throws InterruptedException {

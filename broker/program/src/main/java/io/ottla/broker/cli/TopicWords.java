@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
  * blank must not become the name of a further topic.
  *
  * @param settings without units
+ * @param bare the settings that were typed without a unit
  */
-record TopicWords(List<String> names, Map<String, String> settings) {
+record TopicWords(List<String> names, Map<String, String> settings, Map<String, String> bare) {
     private static final Pattern VALUE =
             Pattern.compile("(?i)compact|\\d+(\\.\\d+)?(ms|[smhdw]|days?|hours?|[kmgt]i?b)");
 
@@ -42,7 +43,9 @@ record TopicWords(List<String> names, Map<String, String> settings) {
             }
             before = word;
         }
-        return new TopicWords(names, settings);
+        Map<String, String> bare = new TreeMap<>(settings);
+        bare.entrySet().removeIf(pair -> !parsed.words().contains(pair.getKey() + "=" + pair.getValue()));
+        return new TopicWords(names, settings, bare);
     }
 
     /** @param before the word before the name; empty for the first word, which may be any name */

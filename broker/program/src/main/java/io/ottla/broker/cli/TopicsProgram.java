@@ -4,6 +4,7 @@ import io.ottla.broker.cli.listing.TopicListing;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.option.Arguments;
 import io.ottla.option.Option;
+import io.ottla.option.TopicChoice;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -29,7 +30,7 @@ final class TopicsProgram extends ListingCommand {
 
     private static Pattern pattern(String text) {
         try {
-            return Pattern.compile(text.replace(',', '|').replace(" ", ""));
+            return Pattern.compile(TopicChoice.regex(text));
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException("'" + text + "' is no regular expression: " + e.getDescription());
         }
@@ -43,7 +44,8 @@ final class TopicsProgram extends ListingCommand {
         var topics =
                 listing.find(topic -> names.matcher(topic.name()).matches() && (withInternal || !topic.isInternal()));
         if (describes && topics.isEmpty() && parsed.has(TOPIC)) {
-            throw new IOException("there is no topic '" + names + "'; 'ottla topics --list' shows the topics");
+            throw new IOException("there is no topic '" + parsed.typed(TOPIC).getLast()
+                    + "'; 'ottla topics --list' shows the topics");
         }
         return describes ? listing.describe(topics) : listing.list(topics);
     }

@@ -61,6 +61,32 @@ class TopicFormsTest {
     }
 
     @Test
+    void aTopicThatExistsMustBeAsAskedFor() {
+        user.run(0, "topics create prices");
+
+        assertThat(user.run(1, "topics create prices spare -p 6 cleanup.policy=compact --if-not-exists"))
+                .contains("1 partition, not 6", "cleanup.policy=delete, not compact");
+        user.run(1, "topics describe spare");
+        assertThat(user.run(1, "topics create prices -r 3 --if-not-exists")).contains("1 replica, not 3");
+        user.run(0, "topics create prices -p 1 cleanup.policy=delete segment.ms=7d --if-not-exists");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retention.ms=168", "retention.ms=0", "retention.ms=604800", "retention.bytes=10"})
+    void aRetentionThatSeemsToLackItsUnitNeedsForce(String setting) {
+        String create = "topics create brief-" + setting.replace('=', '-') + " " + setting;
+
+        assertThat(user.run(1, create)).contains(setting + " keeps only", "this needs --force");
+        user.run(0, create + " --force");
+    }
+
+    @Test
+    void aShortRetentionIsTakenIfItIsClearlyMeant() {
+        user.run(0, "topics create with-unit retention.ms=5s retention.bytes=10kB");
+        user.run(0, "topics create whole-minutes retention.ms=600000 retention.bytes=-1");
+    }
+
+    @Test
     void aTopicWithRecordsIsDeletedOnlyByForce() throws Exception {
         user.run(0, "topics create full empty");
         Map<String, Object> client = Map.of("bootstrap.servers", broker.bootstrapServers());
@@ -103,7 +129,7 @@ class TopicFormsTest {
 
     @Test
     void aNameMayFollowASetting() {
-        assertThat(user.run(0, "topics create 4g retention.ms=1000 minor 5g")).contains("4g", "minor", "5g");
+        assertThat(user.run(0, "topics create 4g retention.ms=60000 minor 5g")).contains("4g", "minor", "5g");
     }
 
     @Test

@@ -23,7 +23,7 @@ public record Edit<V>(String key, Optional<V> before, Optional<V> after) {
     }
 
     /** Like {@link #between}, but compares by meaning: a broker describes {@code 0.50} as {@code 0.5}. */
-    static List<Edit<String>> ofSettings(
+    public static List<Edit<String>> ofSettings(
             ConfigDefinitions keys, Map<String, String> found, Map<String, String> wanted) {
         return between(found, wanted).stream()
                 .filter(edit -> keys.find(edit.key)

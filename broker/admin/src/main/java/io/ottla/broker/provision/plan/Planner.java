@@ -66,6 +66,9 @@ final class Planner {
         Found.Topic present = found.topics().get(topic.name());
         if (present == null) {
             changes.add(new Change.CreateTopic(topic.place(), topic.toCreate()));
+            if (reach == Reach.MATCH) {
+                BriefRetention.harms(topic.config().orElse(Map.of())).forEach(harm -> addHarm(topic, harm));
+            }
         } else if (present.isUnpromotedMirror()) {
             notes.add("the topic " + topic.name() + " is a mirror, and is left alone until its promotion");
         } else if (reach == Reach.MATCH) {

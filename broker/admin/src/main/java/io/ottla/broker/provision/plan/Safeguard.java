@@ -50,7 +50,7 @@ record Safeguard(BiPredicate<Object, Object> weakening, String effect) {
             guard(OttlaConfigKeys.VALUE_VALIDATION, LOOSENED, MISFITS),
             guard(OttlaConfigKeys.DELIVERY_DELAY_MS, Safeguard::lowered, "delivers waiting records early"));
 
-    private static final Map<String, Safeguard> OF_GROUPS = Map.ofEntries(
+    static final Map<String, Safeguard> OF_GROUPS = Map.ofEntries(
             guard("errors.deadletterqueue.topic.name", Safeguard::emptied, NO_LETTERS),
             guard(
                     "errors.deadletterqueue.copy.record.enable",

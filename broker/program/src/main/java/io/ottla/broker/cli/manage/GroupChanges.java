@@ -31,19 +31,11 @@ public record GroupChanges(CommandClient client, ClientClock clock, Outcome outc
     private static final int NAMED_PARTITIONS_MAX = 5;
 
     public void reset(String groupId, Reset.Scope scope, ResetTarget target) throws IOException, InterruptedException {
-        Reset reset = patiently(() -> Reset.plan(client, groupId, scope, target));
+        Reset reset = checkReset(groupId, scope, target);
         if (reset.steps().isEmpty()) {
             outcome.problem("the group " + groupId
                     + " has no offsets here; name a topic by --topic, and a place other than --shift");
-            return;
         }
-        require(reset.group(), GroupRight.READ, "a reset");
-        ResetRisks risks = ResetRisks.of(reset, scope, target, clock.nowMs());
-        explain(reset, target, risks);
-        named(risks.rewoundRepartitions())
-                .map(names -> "without --topic, the application also rereads its own output in " + names
-                        + ", and so processes those records twice")
-                .ifPresent(outcome::harm);
         if (!outcome.isSuccess()) {
             return;
         }
@@ -57,6 +49,37 @@ public record GroupChanges(CommandClient client, ClientClock clock, Outcome outc
                 groupId,
                 (outcome.isDryRun() ? "Would reset" : "Reset") + " the group " + groupId + " in "
                         + Words.some(reset.steps().size(), "partition") + effectOf(reset.steps()));
+    }
+
+    /** Plans a reset, and notes its harms. */
+    public Reset checkReset(String groupId, Reset.Scope scope, ResetTarget target)
+            throws IOException, InterruptedException {
+        Reset reset = patiently(() -> Reset.plan(client, groupId, scope, target));
+        if (!reset.steps().isEmpty()) {
+            require(reset.group(), GroupRight.READ, "a reset");
+            ResetRisks risks = ResetRisks.of(reset, scope, target, clock.nowMs());
+            explain(reset, target, risks);
+            named(risks.rewoundRepartitions())
+                    .map(names -> "without --topic, the application also rereads its own output in " + names
+                            + ", and so processes those records twice")
+                    .ifPresent(outcome::harm);
+        }
+        return reset;
+    }
+
+    /** @throws IOException also if the group has members */
+    public boolean existsWithoutMembers(String groupId) throws IOException, InterruptedException {
+        return patiently(() -> {
+            try {
+                IdleGroup.find(client, groupId);
+                return true;
+            } catch (RefusedChangeException e) {
+                if (e.kind() == RefusedChangeException.Kind.NOT_FOUND) {
+                    return false;
+                }
+                throw e;
+            }
+        });
     }
 
     /** Checks the right beforehand, so that a dry run fails where the change would fail. */
@@ -166,25 +189,35 @@ public record GroupChanges(CommandClient client, ClientClock clock, Outcome outc
     }
 
     /**
-     * All groups are checked before the first is deleted. A coordinator gives no sign of the offsets in topics that the
-     * user may not describe, so only the messages can mention those offsets.
+     * Notes the harms of a deletion. A coordinator gives no sign of the offsets in topics that the user may not describe,
+     * so only the messages can mention those offsets.
      */
-    public void delete(List<String> groupIds) throws IOException, InterruptedException {
+    public List<IdleGroup> checkDeletion(List<String> groupIds) throws IOException, InterruptedException {
         List<IdleGroup> groups = new ArrayList<>();
         for (String id : groupIds) {
             IdleGroup group = patiently(() -> IdleGroup.find(client, id));
             require(group, GroupRight.DELETE, "a deletion");
             int partitions = patiently(group::offsets).size();
             if (partitions > 0) {
-                outcome.harm("the group " + id + " loses its offsets in " + Words.some(partitions, "partition")
-                        + " and in any topics that you may not describe, so its next consumers skip records or read"
-                        + " them again");
+                outcome.harm(lossOfOffsets(
+                        id, Words.some(partitions, "partition") + " and in any topics that you may not describe"));
             } else {
                 outcome.note("the group " + id + " shows no offsets, but a deletion also removes any offsets in topics"
                         + " that you may not describe");
             }
             groups.add(group);
         }
+        return groups;
+    }
+
+    public static String lossOfOffsets(String groupId, String where) {
+        return "the group " + groupId + " loses its offsets in " + where
+                + ", so its next consumers skip records or read them again";
+    }
+
+    /** All groups are checked before the first is deleted. */
+    public void delete(List<String> groupIds) throws IOException, InterruptedException {
+        List<IdleGroup> groups = checkDeletion(groupIds);
         if (!outcome.isSuccess()) {
             return;
         }

@@ -72,7 +72,7 @@ public final class Outcome {
     }
 
     /** Notes an effect that needs the user's consent. */
-    void harm(String text) {
+    public void harm(String text) {
         if (isForced) {
             note(text);
         } else if (isDryRun) {

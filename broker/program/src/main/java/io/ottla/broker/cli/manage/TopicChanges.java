@@ -10,6 +10,7 @@ import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.peer.client.Topics.NewTopic;
+import io.ottla.broker.provision.SettingSurvey;
 import io.ottla.broker.provision.Steps;
 import io.ottla.broker.provision.Survey;
 import io.ottla.broker.provision.plan.Alteration;
@@ -36,7 +37,7 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
 
     /** @param skipsExisting true if a topic that exists is no problem */
     public void create(List<NewTopic> topics, boolean skipsExisting) throws IOException, InterruptedException {
-        Set<String> existing = skipsExisting ? existing(topics) : Set.of();
+        Set<String> existing = skipsExisting ? checkExisting(topics) : Set.of();
         existing.forEach(name -> outcome.note("the topic " + name + " exists, and keeps its partitions and settings"));
         List<Change> changes = topics.stream()
                 .filter(topic -> !existing.contains(topic.name()))
@@ -56,11 +57,22 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
         }
     }
 
-    private Set<String> existing(List<NewTopic> topics) throws IOException {
-        return visible(client, topics.stream().map(NewTopic::name).toList()).stream()
-                .filter(topic -> topic.errorCode() == ErrorCode.NONE.code())
-                .map(MetadataResponseTopic::name)
-                .collect(Collectors.toCollection(TreeSet::new));
+    /** Returns the names of the topics that exist. Each that is not as wanted is a problem. */
+    public Set<String> checkExisting(List<NewTopic> topics) throws IOException {
+        Map<String, NewTopic> wanted = topics.stream().collect(Collectors.toMap(NewTopic::name, topic -> topic));
+        Set<String> existing = new TreeSet<>();
+        for (MetadataResponseTopic topic :
+                visible(client, topics.stream().map(NewTopic::name).toList())) {
+            if (topic.errorCode() == ErrorCode.NONE.code()) {
+                existing.add(topic.name());
+                List<String> differences = new SettingSurvey(client).differences(topic, wanted.get(topic.name()));
+                if (!differences.isEmpty()) {
+                    outcome.problem("the topic " + topic.name() + " exists with " + String.join("; ", differences)
+                            + ". Change it by 'ottla topics alter', or its replicas by 'ottla balance --replicas'");
+                }
+            }
+        }
+        return existing;
     }
 
     /** Leaves out the topics that the user may not describe. The right to create a topic does not include that. */
@@ -108,12 +120,7 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
     /** @param settings the keys to set */
     public void alter(List<String> names, OptionalInt partitions, Map<String, String> settings, Set<String> unset)
             throws IOException, InterruptedException {
-        for (MetadataResponseTopic topic : TopicListing.named(client, names)) {
-            if (partitions.isPresent() && isOfCluster(topic)) {
-                outcome.problem("the topic " + topic.name()
-                        + " holds state of the cluster itself, which more partitions would lose");
-            }
-        }
+        checkGrowth(TopicListing.named(client, names), partitions);
         var alteration = new Alteration(Outcome.PLACE, names, partitions, settings, unset);
         Confirmation confirmation = new Confirmation(client, clock, outcome);
         Plan plan = new Survey(client).planToAlter(alteration);
@@ -139,6 +146,25 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
         }
     }
 
+    /** Checks an alteration that Kafka's tool makes, and so leaves its errors to the tool. */
+    public void checkHarms(List<MetadataResponseTopic> topics, OptionalInt partitions) throws IOException {
+        checkGrowth(topics, partitions);
+        List<String> names = topics.stream().map(MetadataResponseTopic::name).toList();
+        new Survey(client)
+                .planToAlter(new Alteration(Outcome.PLACE, names, partitions, Map.of(), Set.of()))
+                .harms()
+                .forEach(harm -> outcome.harm(harm.text()));
+    }
+
+    private void checkGrowth(List<MetadataResponseTopic> topics, OptionalInt partitions) {
+        for (MetadataResponseTopic topic : topics) {
+            if (partitions.isPresent() && isOfCluster(topic)) {
+                outcome.problem("the topic " + topic.name()
+                        + " holds state of the cluster itself, which more partitions would lose");
+            }
+        }
+    }
+
     private static String inPastTense(Change change) {
         return change.text().replaceFirst("^change", "Changed").replaceFirst("^grow", "Grew");
     }
@@ -147,8 +173,7 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
     public void delete(List<String> names) throws IOException, InterruptedException {
         List<MetadataResponseTopic> topics = TopicListing.named(client, names);
         Confirmation confirmation = new Confirmation(client, clock, outcome);
-        TopicOffsets offsets = TopicOffsets.read(client.impatient(), topics);
-        topics.forEach(topic -> checkDeletion(topic, offsets.span(topic)));
+        checkDeletion(topics);
         if (!outcome.isSuccess()) {
             return;
         }
@@ -166,6 +191,11 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
                 "the deletion",
                 (broker, address) ->
                         visible(broker, names).stream().noneMatch(topic -> deleted.contains(topic.topicId())));
+    }
+
+    public void checkDeletion(List<MetadataResponseTopic> topics) throws IOException {
+        TopicOffsets offsets = TopicOffsets.read(client.impatient(), topics);
+        topics.forEach(topic -> checkDeletion(topic, offsets.span(topic)));
     }
 
     private void checkDeletion(MetadataResponseTopic topic, OptionalLong records) {

@@ -167,6 +167,7 @@ final class ClientRules {
                         "groups",
                         "--delete",
                         "--group=" + BackupMark.GROUP,
+                        "--force",
                         CONNECTION);
     }
 

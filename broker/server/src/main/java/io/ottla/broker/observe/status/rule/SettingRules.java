@@ -75,7 +75,7 @@ final class SettingRules {
             return finding.remedy(
                     advice + ". With this min.insync.replicas, acks=all would fail until they are copied. So first"
                             + " lower it for each topic, and ask again:",
-                    set(
+                    lower(
                             strict.get().name().topic(),
                             "min.insync.replicas=" + strict.get().replicas().size()));
         }
@@ -92,6 +92,10 @@ final class SettingRules {
                 "--apply",
                 "--topic=" + String.join(",", first),
                 CONNECTION);
+    }
+
+    private static String[] lower(String topic, String setting) {
+        return new String[] {"configs", "--alter", "--topic=" + topic, "--add-config", setting, "--force", CONNECTION};
     }
 
     private static String[] set(String topic, String setting) {
@@ -138,7 +142,7 @@ final class SettingRules {
                 .orElseThrow();
         if (replicas >= REPLICAS_ADVISED) {
             return finding.remedy(
-                    "Lower it for each topic:", set(names.getFirst(), "min.insync.replicas=" + (replicas - 1)));
+                    "Lower it for each topic:", lower(names.getFirst(), "min.insync.replicas=" + (replicas - 1)));
         }
         return state.brokers().size() > replicas
                 ? addReplicas(finding, state, names, "Add replicas")
