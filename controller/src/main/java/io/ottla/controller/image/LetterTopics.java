@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
 import java.util.HexFormat;
+import java.util.NavigableSet;
 import java.util.Optional;
 
 /**
@@ -41,19 +43,26 @@ public final class LetterTopics {
         return topic.startsWith(PLAIN) && topic.length() <= LENGTH_MAX;
     }
 
-    /**
-     * Returns the source of a topic that this class {@link #includes}. Empty for a name with a hash, unless both topics
-     * exist.
-     */
+    /** Like the other {@code sourceOf}, but empty for a name with a hash that no topic has, since clients can make up any. */
     public static Optional<String> sourceOf(String topic, TopicsImage topics) {
+        return sourceOf(
+                topic,
+                topics.topic(topic) == null
+                        ? Collections.emptyNavigableSet()
+                        : topics.byName().navigableKeySet());
+    }
+
+    /**
+     * Returns the source of a topic that this class {@link #includes}.
+     *
+     * @param names the topics among which to look for the source of a name with a hash
+     */
+    public static Optional<String> sourceOf(String topic, NavigableSet<String> names) {
         if (topic.startsWith(PLAIN)) {
             return Optional.of(topic.substring(PLAIN.length()));
         }
-        if (topics.topic(topic) == null) {
-            return Optional.empty();
-        }
         String start = topic.substring(HASH_END + 1);
-        return topics.byName().tailMap(start).keySet().stream()
+        return names.tailSet(start).stream()
                 .takeWhile(name -> name.startsWith(start))
                 .filter(name -> hashed(name).equals(topic))
                 .findFirst();

@@ -1,10 +1,12 @@
 package io.ottla.broker.transfer.stock;
 
+import io.ottla.controller.image.LetterTopics;
 import io.ottla.schemas.topic.SchemaTopic;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -60,6 +62,7 @@ public final class NeededTopics {
                     "takes the dead letters of the group " + group.id(),
                     group.topics());
         }
+        found.needLettersOf(carried);
         // The target's registry may have the same ids for other schemas.
         found.need(SchemaTopic.NAME, "has the schemas of a registry", carried);
         return found.needs;
@@ -80,6 +83,16 @@ public final class NeededTopics {
             }
         }
         return Optional.empty();
+    }
+
+    private void needLettersOf(Collection<String> carried) {
+        List<String> letters = left.stream().filter(LetterTopics::includes).toList();
+        NavigableSet<String> sources = new TreeSet<>(letters.isEmpty() ? List.of() : carried);
+        for (String name : letters) {
+            LetterTopics.sourceOf(name, sources)
+                    .filter(sources::contains)
+                    .ifPresent(source -> need(name, "has the dead letters of " + source, List.of(source)));
+        }
     }
 
     private void need(String topic, String reason, Collection<String> carried) {
