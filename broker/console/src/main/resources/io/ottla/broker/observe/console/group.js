@@ -27,7 +27,7 @@ const group = name => ({
       abandoned(it),
       h('p', null, it.lastChange ? `Last rebalance: ${lastChange(it)}` : quiet('No rebalance since the console has been watching')),
       mayOnGroup(name, 'DESCRIBE') && this.history.show(),
-      it.deliveries && it.positionCount > 0 ? deliveries(it.deliveries, it.positionCount, this.settings) : null,
+      it.deliveries && it.positionCount > 0 ? deliveries(it.deliveries, it.positionCount, letterTopics(it, this.settings)) : null,
       section('Partitions', it.lag === null && it.positions.length === 0 ? hidden() : table([['Topic', at => topicLink(at.topic)], ['Partition', at => at.partition, 'number'],
         [offsetName, positionOffset, 'number'], [lagName, lag], ['Read by', holders(it)]], it.positions, at => `${at.topic} ${at.partition}`),
       more(it.positionCount - it.positions.length, ', which are no further behind')),
@@ -80,8 +80,15 @@ function holdUp (it) {
     `, partition ${it.partition}, with ${some(it.records, 'unfinished record')} from offset ${it.offset} on.`)
 }
 
-function deliveries (it, partitionCount, settings) {
-  const letters = settings.find(one => one.name === 'errors.deadletterqueue.topic.name')?.value
+/** The topic that the group names, or else one for each of its topics. A name that would be too long is left out. */
+function letterTopics (it, settings) {
+  const value = key => settings.find(one => one.name === `errors.deadletterqueue.${key}`)?.value
+  if (value('topic.name')) return [value('topic.name')]
+  const sources = value('copy.record.enable') === 'true' ? new Set(it.positions.map(at => at.topic)) : []
+  return [...sources].map(topic => `dlq.of.${topic}`).filter(name => name.length <= 249)
+}
+
+function deliveries (it, partitionCount, letters) {
   const count = (name, value, kind) => [name, whole.format(value), value > 0 ? kind : null]
   return section(it.otherLeaders.length > 0 ? `Deliveries by broker ${it.broker}` : 'Deliveries',
     it.partitionCount > 0 && figures(count('In flight', it.inFlight), count('Awaiting a retry', it.awaitingRetry), count('Accepted', it.accepted),
@@ -90,5 +97,5 @@ function deliveries (it, partitionCount, settings) {
     it.holdUps.length > 0 && h('ul', null, it.holdUps.map(holdUp)),
     it.otherLeaders.length > 0 && h('p', { class: 'none' }, `This broker leads ${it.partitionCount} of ${some(partitionCount, 'partition')}. `,
       `For the rest, see the metrics, or the console of broker ${it.otherLeaders.join(' and of broker ')}.`),
-    letters ? h('p', null, 'Dead letters go to ', topicLink(letters)) : null)
+    letters.length > 0 ? h('p', null, 'Dead letters go to ', letters.flatMap((name, at) => [at > 0 ? ', ' : '', topicLink(name)])) : null)
 }

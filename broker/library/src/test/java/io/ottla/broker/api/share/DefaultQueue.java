@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -99,6 +100,24 @@ record DefaultQueue(Map<String, Object> client) {
             }
         }
         return finished;
+    }
+
+    /** With Kafka's defaults, lets a worker poll until the group has stored the topic's end as its start. */
+    void startAtTheEnd(String topic) throws Exception {
+        var settings = with(Map.of("group.id", "workers"));
+        try (Admin admin = admin();
+                var worker = new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            worker.subscribe(List.of(topic));
+            var partition = new TopicPartition(topic, 0);
+            var asked = Map.of("workers", new ListShareGroupOffsetsSpec().topicPartitions(List.of(partition)));
+            do {
+                worker.poll(POLL);
+            } while (admin.listShareGroupOffsets(asked)
+                            .partitionsToOffsetInfo("workers")
+                            .get()
+                            .get(partition)
+                    == null);
+        }
     }
 
     ConsumerRecord<String, String> first(String topic) {

@@ -60,6 +60,8 @@ class LetterRightsTest {
                             .isInstanceOf(TopicAuthorizationException.class);
                 }
             }
+            assertThat(letterTopics(as("prefixed", broker)))
+                    .containsExactlyInAnyOrder(letters.get("open"), letters.get(LONG_OPEN));
         }
     }
 

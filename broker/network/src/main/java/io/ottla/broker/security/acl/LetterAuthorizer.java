@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * with them in mind.
  *
  * <ul>
- *   <li>Reading one also needs Read on its source. If the source is unknown, it needs Alter on the cluster, with which a
+ *   <li>Reading one also needs Read on its source, and any other use Describe, since its name tells the source. If the source is unknown, it needs Alter on the cluster, with which a
  *       user can grant any right.
  *   <li>Brokers, known by their right ClusterAction, may create, configure and write them.
  * </ul>
@@ -81,20 +81,19 @@ public record LetterAuthorizer(Authorizer inner, Supplier<ClusterImage> images) 
         }
 
         private boolean allows(Operation operation, String letters, BiPredicate<Operation, String> rights) {
-            if (operation == Operation.READ) {
-                return rights.test(operation, letters) && readsSourceOf(letters, rights);
-            }
+            Operation onSource = operation == Operation.READ ? Operation.READ : Operation.DESCRIBE;
             boolean isWorkOfBrokers = operation == Operation.CREATE
                     || operation == Operation.ALTER_CONFIGS
                     || operation == Operation.WRITE;
-            return (isWorkOfBrokers && inner.sees(Operation.CLUSTER_ACTION)) || rights.test(operation, letters);
+            return (isWorkOfBrokers && inner.sees(Operation.CLUSTER_ACTION))
+                    || (rights.test(operation, letters) && allowsOnSource(onSource, letters, rights));
         }
 
         /** The source may itself hold the letters of another topic. */
-        private boolean readsSourceOf(String letters, BiPredicate<Operation, String> rights) {
+        private boolean allowsOnSource(Operation operation, String letters, BiPredicate<Operation, String> rights) {
             return LetterTopics.sourceOf(letters, images.get().topics())
-                    .map(source -> rights.test(Operation.READ, source)
-                            && (!LetterTopics.includes(source) || readsSourceOf(source, rights)))
+                    .map(source -> rights.test(operation, source)
+                            && (!LetterTopics.includes(source) || allowsOnSource(operation, source, rights)))
                     .orElseGet(() -> inner.sees(Operation.ALTER));
         }
 

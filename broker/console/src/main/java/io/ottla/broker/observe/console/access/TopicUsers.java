@@ -7,10 +7,14 @@ import io.ottla.controller.access.Asker;
 import io.ottla.controller.access.Hosts;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.image.LetterTopics;
+import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -36,14 +40,23 @@ final class TopicUsers {
 
     private final AccessPolicy policy;
     private final String topic;
+    /** For a topic of dead letters, its source, and that one's source. Lacks the source of a name with a hash. */
+    private final List<String> sources = new ArrayList<>();
+
     private final AclBook book;
     private final Map<String, Set<String>> hostsByPrincipal = new TreeMap<>();
 
     TopicUsers(AccessPolicy policy, Collection<Acl> all, String topic) {
         this.policy = policy;
         this.topic = topic;
+        Optional<String> source = sourceOf(topic);
+        while (source.isPresent()) {
+            sources.add(source.get());
+            source = sourceOf(source.get());
+        }
         List<Acl> covering = all.stream()
-                .filter(acl -> acl.resourceType() == ResourceKind.TOPIC.code() && Scope.covers(acl, topic))
+                .filter(acl -> acl.resourceType() == ResourceKind.TOPIC.code())
+                .filter(acl -> Scope.covers(acl, topic) || sources.stream().anyMatch(name -> Scope.covers(acl, name)))
                 .toList();
         this.book = AclBook.of(covering);
         hostsByPrincipal.put(EVERYONE, new TreeSet<>(List.of(Acl.WILDCARD)));
@@ -75,10 +88,21 @@ final class TopicUsers {
                 principal, reachOf(principal, hosts, Operation.READ), reachOf(principal, hosts, Operation.WRITE));
     }
 
+    private static Optional<String> sourceOf(String name) {
+        return LetterTopics.includes(name) ? LetterTopics.sourceOf(name, TopicsImage.EMPTY) : Optional.empty();
+    }
+
+    private boolean allows(Asker asker, Operation operation) {
+        Operation onSource = operation == Operation.READ ? Operation.READ : Operation.DESCRIBE;
+        return policy.ruling(book, asker, operation, ResourceKind.TOPIC, topic).isAllowed()
+                && sources.stream()
+                        .allMatch(source -> policy.ruling(book, asker, onSource, ResourceKind.TOPIC, source)
+                                .isAllowed());
+    }
+
     private Reach reachOf(String principal, List<String> hosts, Operation operation) {
         Set<Boolean> answers = hosts.stream()
-                .map(host -> policy.ruling(book, Asker.at(principal, host), operation, ResourceKind.TOPIC, topic)
-                        .isAllowed())
+                .map(host -> allows(Asker.at(principal, host), operation))
                 .collect(Collectors.toSet());
         if (!answers.contains(true)) {
             return Reach.NONE;

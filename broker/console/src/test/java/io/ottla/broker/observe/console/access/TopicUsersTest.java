@@ -25,6 +25,17 @@ class TopicUsersTest {
     }
 
     @Test
+    void deadLettersHaveOnlyReadersOfTheirSource() {
+        List<Acl> acls = List.of(
+                acl("*", Acl.ALLOW, Operation.READ, "dlq.", "*"), acl("ann", Acl.ALLOW, Operation.READ, "pay.", "*"));
+
+        assertThat(new TopicUsers(new AccessPolicy(Set.of(), false), acls, "dlq.of.pay.cards").rows())
+                .singleElement()
+                .asString()
+                .contains("User:ann");
+    }
+
+    @Test
     void onlyUsersWithARightAreListed() {
         assertThat(rows(
                         true,
