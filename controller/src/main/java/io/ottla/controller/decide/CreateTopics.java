@@ -94,9 +94,39 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, Optional
         for (NewTopic topic : topics) {
             outcomes.add(create(topic, Optional.empty(), names, input, allowance, records));
         }
-        return isOfCoordinators(input)
+        Decision<List<Outcome>> decision = isOfCoordinators(input)
                 ? Decision.atomic(validateOnly ? List.of() : records, outcomes)
                 : Decision.ifRoom(records, outcomes, validateOnly, input);
+        List<Uuid> young = lackingBrokers(outcomes, input);
+        return decision instanceof Decision.Accepted<List<Outcome>> accepted && !young.isEmpty()
+                ? new Decision.Accepted<>(
+                        accepted.records(),
+                        true,
+                        outcomes,
+                        List.of(new SessionChange.LackingBrokers(young)),
+                        Optional.empty())
+                : decision;
+    }
+
+    /** The new topics that would have got more replicas with more brokers. Brokers count for their own topics themselves. */
+    private List<Uuid> lackingBrokers(List<Outcome> outcomes, DecisionInput input) {
+        List<Uuid> ids = new ArrayList<>();
+        if (validateOnly || input.rules().defaultReplicationFactor().isPresent()) {
+            return ids;
+        }
+        int brokers =
+                ExpectedBrokers.replicas(input.image().nodes(), input.voters().ids());
+        for (int index = 0; index < topics.size() && brokers < ExpectedBrokers.REPLICAS_MAX; index++) {
+            NewTopic asked = topics.get(index);
+            boolean isOfBrokers =
+                    TopicNames.isInternal(asked.name()) || asked.name().equals(SchemasTopic.NAME);
+            boolean followsBrokers =
+                    asked.replicationFactor() == DEFAULT || (isOfBrokers && asked.replicationFactor() == brokers);
+            if (followsBrokers && asked.assignments().isEmpty() && outcomes.get(index) instanceof Created created) {
+                ids.add(created.id());
+            }
+        }
+        return ids;
     }
 
     /** True for the request with which a broker creates a topic of its coordinators. No group can work without it. */

@@ -12,7 +12,7 @@ public final class ExpectedBrokers {
     /** The key that lets the default number of replicas follow the brokers, unless {@code default.replication.factor} is set. */
     public static final String KEY = "ottla.auto.replicas.enable";
 
-    private static final int REPLICAS_MAX = 3;
+    static final int REPLICAS_MAX = 3;
 
     private ExpectedBrokers() {}
 

@@ -70,6 +70,9 @@ public record RegisterBroker(
             cleanUpAfter(existing, input, updates);
         }
         BrokerRegistration registration = registration(same ? existing : null, input);
+        if (existing == null) {
+            input.sessions().youngTopics().extendTo(brokerId, registration.defaultDirectory(), input, updates);
+        }
         MetadataVersion version = input.version();
         List<VersionedRecord> records = updates.records();
         if (!features.containsKey(AutoMinInSync.FEATURE) && AutoMinInSync.isOn(input.image())) {

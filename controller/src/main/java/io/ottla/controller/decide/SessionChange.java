@@ -25,6 +25,8 @@ public sealed interface SessionChange {
         void take(Reported reported, long nowMs);
 
         void take(Missed missed, long nowMs);
+
+        void take(LackingBrokers lacking, long nowMs);
     }
 
     void passTo(Receiver sessions, long endOffset, long nowMs);
@@ -96,6 +98,14 @@ public sealed interface SessionChange {
 
     /** A heartbeat has named the active brokers that its sender cannot reach, and those that answer it. */
     record Missed(int brokerId, Set<Integer> unreached, Set<Integer> answering) implements SessionChange {
+        @Override
+        public void passTo(Receiver sessions, long endOffset, long nowMs) {
+            sessions.take(this, nowMs);
+        }
+    }
+
+    /** These new topics are {@link YoungTopics}. */
+    record LackingBrokers(List<Uuid> topicIds) implements SessionChange {
         @Override
         public void passTo(Receiver sessions, long endOffset, long nowMs) {
             sessions.take(this, nowMs);

@@ -65,4 +65,7 @@ public interface SessionView {
 
     /** The brokers that other brokers cannot reach. */
     BrokenLinks links();
+
+    /** The topics that get a replica on each new broker. */
+    YoungTopics youngTopics();
 }

@@ -5,6 +5,7 @@ import io.ottla.controller.decide.Doubt;
 import io.ottla.controller.decide.RelieveBroker;
 import io.ottla.controller.decide.SessionChange;
 import io.ottla.controller.decide.SessionView;
+import io.ottla.controller.decide.YoungTopics;
 import io.ottla.controller.decide.election.BrokenLinks;
 import io.ottla.controller.decide.election.ReportedLogs;
 import io.ottla.controller.image.BrokerRegistration;
@@ -47,6 +48,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     private final IntPredicate fetchers;
     private final ShortSessions shortSessions = new ShortSessions();
     private final ReportedLogs logs = new ReportedLogs();
+    private final YoungTopics youngTopics = new YoungTopics();
     private final BrokenLinks links;
     private final DetourChecks detours;
     private final Map<Integer, BrokerSession> sessions = new TreeMap<>();
@@ -164,6 +166,16 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         links.report(missed.brokerId(), missed.unreached(), nowMs);
         detours.reported(missed.brokerId(), missed.unreached(), nowMs);
         shortSessions.witnessed(missed.brokerId(), missed.answering(), nowMs);
+    }
+
+    @Override
+    public void take(SessionChange.LackingBrokers lacking, long nowMs) {
+        youngTopics.add(lacking.topicIds(), nowMs);
+    }
+
+    @Override
+    public YoungTopics youngTopics() {
+        return youngTopics;
     }
 
     @Override

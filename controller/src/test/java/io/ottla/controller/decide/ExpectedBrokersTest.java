@@ -53,6 +53,29 @@ class ExpectedBrokersTest {
     }
 
     @Test
+    void brokersThatJoinSoonAfterGetReplicasOfTopicsWithoutACount() {
+        cluster.countingBrokers(7, 8, 9).withBrokers(1).withTopic("chosen", List.of(List.of(1)));
+        created("early");
+
+        cluster.withBrokers(2, 3, 4);
+
+        assertThat(cluster.partition("early", 0).replicas().toList()).containsExactly(1, 2, 3);
+        assertThat(cluster.partition("early", 0).addingReplicas().toList()).containsExactly(2, 3);
+        assertThat(cluster.partition("chosen", 0).replicas().toList()).containsExactly(1);
+    }
+
+    @Test
+    void anOldTopicGetsNoReplicaOnANewBroker() {
+        cluster.countingBrokers(7, 8, 9).withBrokers(1);
+        created("old");
+        cluster.sessions().nowMs += 601_000;
+
+        cluster.withBrokers(2);
+
+        assertThat(cluster.partition("old", 0).replicas().toList()).containsExactly(1);
+    }
+
+    @Test
     void aVoterThatIsNoBrokerGetsNoReplica() {
         cluster.countingBrokers(1, 2, 3).withBrokers(1, 2);
         cluster.accept(new RegisterController(new ControllerRegistration(

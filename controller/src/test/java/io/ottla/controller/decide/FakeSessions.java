@@ -12,6 +12,7 @@ import java.util.TreeSet;
 
 /** Broker sessions for tests of the controller's decisions. They expire only when the test calls {@link #expire}. */
 public final class FakeSessions implements SessionView {
+    private final YoungTopics youngTopics = new YoungTopics();
     private final Map<Integer, Long> registeredAt = new TreeMap<>();
     private final Map<Integer, Long> shutdownOffsets = new TreeMap<>();
     private final Map<Integer, Long> metadataOffsets = new TreeMap<>();
@@ -46,6 +47,7 @@ public final class FakeSessions implements SessionView {
                 shutdownOffsets.putIfAbsent(shuttingDown.brokerId(), endOffset);
                 metadataOffsets.remove(shuttingDown.brokerId());
             }
+            case SessionChange.LackingBrokers lacking -> youngTopics.add(lacking.topicIds(), nowMs);
             case SessionChange.Fenced fenced -> {
                 shutdownOffsets.remove(fenced.brokerId());
                 metadataOffsets.remove(fenced.brokerId());
@@ -148,6 +150,11 @@ public final class FakeSessions implements SessionView {
     @Override
     public BrokenLinks links() {
         return links;
+    }
+
+    @Override
+    public YoungTopics youngTopics() {
+        return youngTopics;
     }
 
     private static OptionalLong optional(Long offset) {

@@ -12,6 +12,7 @@ import io.ottla.wire.api.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -89,12 +90,14 @@ public final class InternalTopicCreation {
     }
 
     private static Map<String, String> configs(TransactionCoordinatorSettings settings, int replicas) {
-        return Map.of(
-                "cleanup.policy", "compact",
-                "compression.type", "uncompressed",
-                "min.insync.replicas", minInSync(settings.topicMinInSyncReplicas(), replicas),
-                "segment.bytes", Integer.toString(settings.topicSegmentBytes()),
-                "unclean.leader.election.enable", "false");
+        return withMinInSync(
+                settings.topicMinInSyncReplicas(),
+                replicas,
+                Map.of(
+                        "cleanup.policy", "compact",
+                        "compression.type", "uncompressed",
+                        "segment.bytes", Integer.toString(settings.topicSegmentBytes()),
+                        "unclean.leader.election.enable", "false"));
     }
 
     /**
@@ -118,19 +121,28 @@ public final class InternalTopicCreation {
     }
 
     private static Map<String, String> shareConfigs(ShareCoordinatorSettings settings, int replicas) {
-        return Map.of(
-                "cleanup.policy", "delete",
-                "compression.type", "producer",
-                "min.insync.replicas", minInSync(settings.topicMinInSyncReplicas(), replicas),
-                "retention.bytes", "-1",
-                "retention.ms", "-1",
-                "segment.bytes", Integer.toString(settings.topicSegmentBytes()));
+        return withMinInSync(
+                settings.topicMinInSyncReplicas(),
+                replicas,
+                Map.of(
+                        "cleanup.policy", "delete",
+                        "compression.type", "producer",
+                        "retention.bytes", "-1",
+                        "retention.ms", "-1",
+                        "segment.bytes", Integer.toString(settings.topicSegmentBytes())));
     }
 
-    /** The default is one less than the number of replicas, so that coordinators go on when one broker is lost. */
-    private static String minInSync(int configured, int replicas) {
-        return Integer.toString(
-                configured == ReplicaCounts.AS_MANY_AS_BROKERS ? Math.max(1, replicas - 1) : configured);
+    /**
+     * The default is one less than the number of replicas, so that coordinators go on when one broker is lost. A default
+     * of 1 is left out, since it would hide the cluster's own after the topic has got more replicas.
+     */
+    private static Map<String, String> withMinInSync(int configured, int replicas, Map<String, String> others) {
+        Map<String, String> configs = new TreeMap<>(others);
+        boolean isDefault = configured == ReplicaCounts.AS_MANY_AS_BROKERS;
+        if (!isDefault || replicas > 2) {
+            configs.put("min.insync.replicas", Integer.toString(isDefault ? replicas - 1 : configured));
+        }
+        return configs;
     }
 
     public String topic() {

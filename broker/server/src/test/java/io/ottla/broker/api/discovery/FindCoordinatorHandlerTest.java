@@ -108,7 +108,6 @@ class FindCoordinatorHandlerTest {
                 .isEqualTo(Map.of(
                         "cleanup.policy", "compact",
                         "compression.type", "uncompressed",
-                        "min.insync.replicas", "1",
                         "segment.bytes", "104857600",
                         "unclean.leader.election.enable", "false"));
     }
@@ -152,7 +151,6 @@ class FindCoordinatorHandlerTest {
                 .isEqualTo(Map.of(
                         "cleanup.policy", "delete",
                         "compression.type", "producer",
-                        "min.insync.replicas", "1",
                         "retention.bytes", "-1",
                         "retention.ms", "-1",
                         "segment.bytes", "104857600"));

@@ -108,7 +108,7 @@ final class SettingRules {
                 names,
                 "with a single replica",
                 "The loss of one disk destroys records, and each restart is an outage.");
-        return addReplicas(finding, state, names, "Set default.replication.factor for new topics, and add replicas");
+        return addReplicas(finding, state, names, "Add replicas");
     }
 
     private static Finding unclean(List<String> names) {

@@ -142,7 +142,7 @@ class CauseTest {
     void newReplicasWaitForTheirBrokers() {
         facts.broker(2, Presence.DOWN).topic("alone", List.of(1), List.of(1), 1);
 
-        assertThat(facts.findings().getLast().remedy()).endsWith("add replicas once all brokers run:");
+        assertThat(facts.findings().getLast().remedy()).endsWith("Add replicas once all brokers run:");
     }
 
     @Test
