@@ -89,6 +89,15 @@ class SendBackTest {
     }
 
     @Test
+    void aCopyIsSentWithTheHeadersOfItsRecord() throws Exception {
+        var sent = sendBack(headers("t", "0", "999") + "&header=tenant:7", "gone");
+
+        assertThat(user.get(MESSAGES + "offset=" + offsetIn(sent)).body())
+                .contains("tenant")
+                .doesNotContain("__dlq");
+    }
+
+    @Test
     void aLetterIsNotAboutANewerRecord() {
         var letter = new DeadLetter(new BatchRecord(0, 5, null, null, List.of()), new TopicPartition("t", 0), 0);
 
