@@ -1,10 +1,13 @@
 package io.ottla.placement;
 
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +17,9 @@ import java.util.stream.Stream;
 public final class KeySample {
     /** A partitioner is proven if keys in random partitions would fit as well less often than this. */
     private static final double CHANCE_MAX = 1e-4;
+
+    /** A partitioner that alone fits all keys is likely if that would happen by chance less often than this. */
+    private static final double LIKELY_CHANCE_MAX = 1e-2;
 
     /** The highest number of partitions that {@link #partitionerOfAnyCount} tries. */
     private static final int TRIED_COUNT_MAX = 256;
@@ -40,16 +46,57 @@ public final class KeySample {
     }
 
     private final Set<Placed> placed = new HashSet<>();
+    private final Map<Map<Partitioner, Integer>, Set<Integer>> partitions = new HashMap<>();
 
     /** Ignores a null or empty key, which librdkafka sends to any partition. */
     public void add(byte[] key, int partition) {
         if (key != null && key.length > 0) {
-            Map<Partitioner, Integer> hashes = new EnumMap<>(Partitioner.class);
-            for (Partitioner partitioner : Partitioner.values()) {
-                hashes.put(partitioner, partitioner.hashOf(key));
-            }
+            Map<Partitioner, Integer> hashes = hashesOf(key);
             placed.add(new Placed(hashes, partition));
+            partitions.computeIfAbsent(hashes, _ -> new HashSet<>()).add(partition);
         }
+    }
+
+    private static Map<Partitioner, Integer> hashesOf(byte[] key) {
+        Map<Partitioner, Integer> hashes = new EnumMap<>(Partitioner.class);
+        for (Partitioner partitioner : Partitioner.values()) {
+            hashes.put(partitioner, partitioner.hashOf(key));
+        }
+        return hashes;
+    }
+
+    /** Empty unless the sample has the key in exactly one partition. */
+    public Optional<Integer> partitionOf(byte[] key) {
+        Set<Integer> found = partitions.isEmpty() ? Set.of() : partitions.getOrDefault(hashesOf(key), Set.of());
+        return found.size() == 1 ? found.stream().findAny() : Optional.empty();
+    }
+
+    /**
+     * Returns the partitioner for new keys. Empty if the keys speak against the usual one, but are too few or too mixed
+     * to show another.
+     */
+    public Optional<Partitioner> likelyPartitioner(int partitionCount, Partitioner usual) {
+        Fit best = bestFit(partitionCount);
+        if (best.isProven()) {
+            return Optional.of(best.partitioner());
+        }
+        List<Partitioner> fitting = Stream.of(Partitioner.values())
+                .filter(partitioner -> explainsAll(partitioner, partitionCount))
+                .toList();
+        if (fitting.contains(usual) || (fitting.isEmpty() && explainsAsGrown(usual, partitionCount))) {
+            return Optional.of(usual);
+        }
+        return fitting.size() == 1 && Math.pow(partitionCount, -placed.size()) < LIKELY_CHANCE_MAX
+                ? Optional.of(fitting.getFirst())
+                : Optional.empty();
+    }
+
+    /** Tells if the partitioner explains all keys of a topic that once had fewer partitions. */
+    private boolean explainsAsGrown(Partitioner partitioner, int partitionCount) {
+        return IntStream.range(1, partitionCount)
+                .anyMatch(former -> placed.stream()
+                        .allMatch(key ->
+                                isInPlace(key, partitioner, former) || isInPlace(key, partitioner, partitionCount)));
     }
 
     /** Returns the fit of the partitioner that explains most keys, if that is proven, and otherwise of murmur2. */

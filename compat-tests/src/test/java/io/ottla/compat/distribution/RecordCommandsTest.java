@@ -141,11 +141,13 @@ class RecordCommandsTest extends OnBothTargets {
                 }
             }
 
+            // Most values lack the schema of the target's subject.
             ToolResult copy = succeeds("ottla read " + topic + " --json $AT" + registry + " | tee >(grep -c"
-                    + " valueSchemaId > decoded) | ottla write " + topic + " --bootstrap-server " + other.bootstrap()
+                    + " valueSchemaId > decoded) | ottla write " + topic + " --force --bootstrap-server "
+                    + other.bootstrap()
                     + registry);
 
-            assertThat(copy.errors()).contains("wrote " + COPIED + " records").doesNotContain("keep their bytes");
+            assertThat(copy.errors()).contains("wrote " + COPIED + " records").doesNotContain("the same values");
             assertThat(digests(other, topic)).isEqualTo(digests(target, topic));
             Await.until(() -> Files.readString(folder.resolve("decoded")).matches("[1-9]\\d*\n"));
             ToolResult head = succeeds("ottla read " + topic + " --json --raw $AT | head -n 1");
@@ -226,10 +228,11 @@ class RecordCommandsTest extends OnBothTargets {
                 }
             }
 
-            assertThat(succeeds("ottla read $AT --since 1h --until now " + topic)
+            assertThat(succeeds("ottla read $AT --stop-early --since 1h --until now " + topic)
                             .lines())
                     .containsExactly("first", "second");
-            assertThat(succeeds("ottla read $AT --last 1 " + topic).lines()).containsExactly("second");
+            assertThat(succeeds("ottla read $AT --stop-early --last 1 " + topic).lines())
+                    .containsExactly("second");
             assertThat(succeeds("ottla read $AT --last 2 --uncommitted " + topic)
                             .lines())
                     .containsExactly("aborted", "open");

@@ -102,6 +102,41 @@ class RecordEdgesTest {
         assertThat(shell.succeeds(copy).lines()).hasSize(60).containsOnly("new");
     }
 
+    @Test
+    void aMisspeltNameCreatesNoTopic() throws Exception {
+        create("prices", 1, Map.of());
+
+        ToolResult result = shell.run("echo 1 | ottla write $AT pricse");
+
+        assertThat(result.errors()).contains("'prices'");
+        assertThat(result.exitCode()).isOne();
+        assertThat(shell.succeeds("echo 1 | ottla write $AT pricse --force").errors())
+                .contains("has created the topic 'pricse'");
+    }
+
+    /** The two registries have the fields in different orders. */
+    @Test
+    void aCopiedPriceAndCountKeepTheirPlaces() throws Exception {
+        String schema = """
+                {"type":"record","name":"Sale","fields":[{"name":"%s","type":"int"},{"name":"%s","type":"int"}]}""";
+        Files.writeString(shell.folder().resolve("source.avsc"), schema.formatted("price", "count"));
+        Files.writeString(shell.folder().resolve("target.avsc"), schema.formatted("count", "price"));
+        String otherRegistry = "localhost:" + FreePorts.pick();
+        var settings = TargetSettings.in(Files.createDirectory(shell.folder().resolve("other")))
+                .with("ottla.schemas.listener", otherRegistry);
+        try (Target other = TargetKind.OTTLA.create(settings)) {
+            other.start();
+            String there = " --bootstrap-server " + other.bootstrap() + " --schema-registry " + otherRegistry;
+
+            ToolResult copy = shell.succeeds("ottla schemas register sales-value source.avsc" + there
+                    + " >&2 && ottla schemas register sales-value target.avsc $AT >&2"
+                    + " && echo '{\"price\":250,\"count\":3}' | ottla write sales --encode" + there
+                    + " && ottla read sales --json" + there + " | ottla write $AT sales && ottla read $AT sales");
+
+            assertThat(copy.lines()).containsExactly("{\"count\":3,\"price\":250}");
+        }
+    }
+
     /** sed rounds the number as jq 1.6 does. */
     @Test
     void aRoundedLongKeepsItsDigitsBesideAnEdit() throws Exception {
@@ -131,7 +166,10 @@ class RecordEdgesTest {
             producer.beginTransaction();
             producer.send(new ProducerRecord<>("open", "hidden")).get();
 
-            assertThat(shell.succeeds("ottla read $AT open --last 3").errors()).contains("an open transaction");
+            ToolResult result = shell.run("ottla read $AT open --last 3");
+
+            assertThat(result.errors()).contains("an open transaction");
+            assertThat(result.exitCode()).isOne();
             producer.abortTransaction();
         }
     }
@@ -192,20 +230,20 @@ class RecordEdgesTest {
         String write = "echo '{\"value\":\"a\",\"timestamp\":1700000000000}' | ottla write $AT --json ";
 
         assertThat(shell.succeeds(write + "stamped").errors()).contains("LogAppendTime");
-        assertThat(shell.succeeds(write + "brief").errors()).contains("retention.ms=3600000");
+        // This broker has Kafka's defaults, so its retention counts from the timestamp.
+        assertThat(shell.run(write + "brief").errors()).contains("retention.ms=3600000", "(records written: 0)");
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void plainLinesIntoWriteSayWhatTheyLack() throws Exception {
+    void plainLinesIntoWriteEndBeforeAKey() throws Exception {
         create("keyed", 1, Map.of());
 
         assertThat(shell.succeeds("echo v | ottla write $AT keyed --key k && ottla read $AT keyed | cat")
                         .errors())
                 .doesNotContain("--json");
-        assertThat(shell.succeeds("ottla read $AT keyed | ottla write $AT keyed")
-                        .errors())
-                .contains("no keys, headers, timestamps or partitions");
+        assertThat(shell.run("ottla read $AT keyed | ottla write $AT keyed").errors())
+                .contains("would lose its key", "wrote 0 records");
     }
 
     /** The first records of all partitions together exceed the heap. */
@@ -244,9 +282,10 @@ class RecordEdgesTest {
         create("growing", 2, Map.of());
 
         ToolResult result =
-                shell.succeeds("{ seq 100000; sleep 2; ottla topics --alter --topic growing --force --partitions 3"
+                shell.run("{ seq 100000; sleep 2; ottla topics --alter --topic growing --force --partitions 3"
                         + " --bootstrap-server " + broker.bootstrap() + " >&2; } | ottla write $AT growing --key k");
 
         assertThat(result.errors()).contains("has got more partitions");
+        assertThat(result.exitCode()).isOne();
     }
 }

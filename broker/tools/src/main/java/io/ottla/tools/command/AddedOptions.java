@@ -37,12 +37,16 @@ public final class AddedOptions {
                     "FORM",
                     "For Avro: 'plain' has Base64 and decimal numbers, and 'avro' is Avro's own JSON, as from avro-tools or kafka-avro-console-consumer."));
 
+    public static final Option<?> FORCE = flag(
+            "--force", "Only warns of a record that may be stored wrongly. By default, the command stops before it.");
+
     public static final List<Option<?>> ENCODE = withSchemaChoice(
             flag(
                     "--encode",
                     "Reads JSON, and writes it in Avro, Protobuf or JSON Schema by the subjects TOPIC-value and TOPIC-key. It takes values, or the lines of 'ottla consume --decode'."),
             text("--input", "FORM", "'values', or 'records' such as {\"key\":\"a\",\"value\":{\"id\":17}}."),
             flag("--dry-run", "Checks the input, and sends nothing."),
+            FORCE,
             flag("--keep-partition", "Sends each record to the partition that it names."),
             flag("--keep-timestamp", "Gives each record the timestamp that it names."),
             text("--schema-registry", "URL", "The registry, as in 'ottla consume --help'."));

@@ -4,6 +4,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.InterruptedIOException;
 import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
@@ -11,6 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * The lines of a text as editors and shells save it: UTF-8, or UTF-16 after a byte order mark. Lines end with LF or CRLF.
@@ -34,6 +39,9 @@ public final class Lines {
     private boolean endsAtReturn;
     private boolean followsReturn;
     private long number;
+
+    /** A read on another thread, which owns the buffer until it is done. */
+    private FutureTask<Boolean> filling;
 
     /** @param lengthMax the most characters of a line */
     public Lines(InputStream in, int lengthMax) throws IOException {
@@ -61,6 +69,9 @@ public final class Lines {
 
     /** Empty at the end. Any line may begin with a byte order mark, as after {@code cat} of several files. */
     public Optional<String> next() throws IOException {
+        if (filling != null) {
+            awaitFilling(Long.MAX_VALUE);
+        }
         if (number == 0 && limit == 0) {
             endsAtReturn = hasOnlyReturns();
         }
@@ -104,6 +115,31 @@ public final class Lines {
     /** Tells if more text has arrived. */
     public boolean isReady() throws IOException {
         return position < limit || reader.ready();
+    }
+
+    /** Tells if more text, or the end, arrives in this time. After false, only {@link #next} may be called. */
+    public boolean isReadyWithin(long nanos) throws IOException {
+        if (isReady()) {
+            return true;
+        }
+        filling = new FutureTask<>(this::fill);
+        Thread.ofPlatform().daemon().start(filling);
+        return awaitFilling(nanos);
+    }
+
+    private boolean awaitFilling(long nanos) throws IOException {
+        try {
+            filling.get(nanos, TimeUnit.NANOSECONDS);
+            filling = null;
+            return true;
+        } catch (TimeoutException pause) {
+            return false;
+        } catch (ExecutionException failure) {
+            throw new IOException(failure.getCause().getMessage(), failure);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
     }
 
     /** Fills the buffer up to the first LF. Returns true if it finds a CR, but no LF. */

@@ -2,6 +2,7 @@ package io.ottla.tools.decode;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ottla.placement.Partitioner;
 import io.ottla.schemas.payload.Framed;
 import io.ottla.storage.json.CompactJson;
 import java.util.Base64;
@@ -90,6 +91,11 @@ public final class JsonLine {
                 .add('"');
         number("checksum", Decoded.checksumOf(decoded.json()));
         out.add('}');
+    }
+
+    /** Lets a writer see if a key was edited, so that its partition no longer counts. */
+    public static long checksumOfKey(byte[] key) {
+        return Integer.toUnsignedLong(Partitioner.CRC32.hashOf(key));
     }
 
     public void end(Headers headers) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.ottla.schemas.payload.Framed;
 import io.ottla.tools.command.FailedException;
 import io.ottla.tools.decode.Decoded;
+import io.ottla.tools.decode.JsonLine;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,8 +87,24 @@ public record Draft(
      *
      * @param offset present if the record was read from that partition
      * @param partitionCount of the topic that the record was read from
+     * @param keyChecksum of the key's bytes as they were read
      */
-    public record Place(int partition, Optional<Long> offset, Optional<Integer> partitionCount) {}
+    public record Place(
+            int partition, Optional<Long> offset, Optional<Integer> partitionCount, Optional<Long> keyChecksum) {
+        /** True if the line shows that its key was edited. */
+        public boolean hadOtherKeyThan(byte[] key) {
+            return keyChecksum.isPresent() && keyChecksum.get() != JsonLine.checksumOfKey(key);
+        }
+    }
+
+    /** True if the record was read from a topic. */
+    public boolean isCopy() {
+        return place.flatMap(Place::offset).isPresent();
+    }
+
+    public boolean isTombstone() {
+        return value instanceof Bytes given && given.bytes() == null;
+    }
 
     public static Draft of(Content key, Content value) {
         return new Draft(key, value, List.of(), Optional.empty(), Optional.empty());

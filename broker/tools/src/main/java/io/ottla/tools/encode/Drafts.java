@@ -7,6 +7,11 @@ public interface Drafts {
     /** The line at which the present record begins. */
     long lineNumber();
 
+    /** True if records were passed on in another order than that of their lines. */
+    default boolean isReordered() {
+        return false;
+    }
+
     /**
      * Returns the number of records.
      *

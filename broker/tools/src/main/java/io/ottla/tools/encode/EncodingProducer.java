@@ -48,8 +48,14 @@ public final class EncodingProducer {
         Parser parser = new Parser(Program.formats());
         RecordEncoder encoder = new RecordEncoder(topic, options, registry, parser, Program::say);
         RemoteSchemas schemas = new RemoteSchemas(registry, parser);
-        Rounding rounding = new Rounding(topic, () -> schemas, Program::say);
-        Function<Draft, ProducerRecord<byte[], byte[]>> records = draft -> encoder.encode(rounding.undo(draft));
+        Doubts doubts = new Doubts(options, Program::say);
+        Rounding rounding = new Rounding(topic, () -> schemas, doubts, Program::say);
+        OrderCheck order = new OrderCheck(doubts);
+        Function<Draft, ProducerRecord<byte[], byte[]>> records = draft -> {
+            ProducerRecord<byte[], byte[]> record = encoder.encode(rounding.undo(draft));
+            order.check(draft, record.key(), record.partition() == null ? -1 : record.partition());
+            return record;
+        };
         Input input = new Input(System.in, form);
         if (options.has("--dry-run")) {
             long fitting = input.forEach(draft -> {

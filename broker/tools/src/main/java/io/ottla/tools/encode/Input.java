@@ -5,8 +5,7 @@ import io.ottla.tools.command.FailedException;
 import io.ottla.tools.command.Lines;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -19,6 +18,9 @@ public final class Input implements Drafts {
     // The limits of a preview.
     private static final int PREVIEW_RECORDS_MAX = 200;
     private static final int PREVIEW_LENGTH_MAX = 4 << 20;
+
+    /** Held records wait this long in all for further lines, so that a source without an end gets through. */
+    private static final Duration MERGE_WAIT_MAX = Duration.ofSeconds(3);
 
     /** Tells what the pieces of the input stand for. */
     public interface Form {
@@ -40,18 +42,15 @@ public final class Input implements Drafts {
         }
     }
 
-    private record Held(long lineNumber, Draft draft) {
-        long offset() {
-            return draft.place().flatMap(Draft.Place::offset).orElse(0L);
-        }
-    }
-
     private final Lines lines;
     private final Form form;
-    private final List<Held> held = new ArrayList<>();
+    private HeldDrafts held = new HeldDrafts();
     private Optional<Consumer<List<Draft>>> preview = Optional.empty();
     private long lineNumber;
     private long length;
+    private long waitedNanos;
+    private boolean mergesPartitions;
+    private boolean isReordered;
 
     public Input(InputStream in, Form form) {
         try {
@@ -68,6 +67,17 @@ public final class Input implements Drafts {
         return this;
     }
 
+    /** Puts the records of a key with several partitions into the order of time; see {@link HeldDrafts}. */
+    public Input withMergedPartitions() {
+        mergesPartitions = true;
+        return this;
+    }
+
+    @Override
+    public boolean isReordered() {
+        return isReordered;
+    }
+
     @Override
     public long lineNumber() {
         return lineNumber;
@@ -76,16 +86,19 @@ public final class Input implements Drafts {
     @Override
     public long forEach(Consumer<Draft> action) {
         long count = 0;
+        long heldLength = 0;
         try {
             for (Optional<Draft> draft = next(action); draft.isPresent(); draft = next(action)) {
                 count++;
-                held.add(new Held(lineNumber, draft.get()));
-                if (!form.isUnordered() && !isPreviewGrowing()) {
+                held.add(lineNumber, draft.get(), length - heldLength);
+                heldLength = length;
+                if (!form.isUnordered() && !isPreviewGrowing() && !isMergeGrowing()) {
                     release(action);
                 }
             }
             if (form.isUnordered()) {
-                held.sort(Comparator.comparingLong(Held::offset));
+                held = held.byOffset();
+                isReordered = true;
             }
             release(action);
             return count;
@@ -118,19 +131,35 @@ public final class Input implements Drafts {
     /** A source that pauses, such as {@code ottla read --follow}, ends the preview. */
     private boolean isPreviewGrowing() throws IOException {
         return preview.isPresent()
-                && held.getFirst().draft().place().flatMap(Draft.Place::offset).isPresent()
-                && held.size() < PREVIEW_RECORDS_MAX
+                && held.all().getFirst().draft().isCopy()
+                && held.all().size() < PREVIEW_RECORDS_MAX
                 && length < PREVIEW_LENGTH_MAX
                 && lines.isReady();
     }
 
+    private boolean isMergeGrowing() throws IOException {
+        if (!mergesPartitions || !held.awaitsOtherPartitions()) {
+            return false;
+        }
+        long startNanos = System.nanoTime();
+        boolean isReady = lines.isReadyWithin(MERGE_WAIT_MAX.toNanos() - waitedNanos);
+        waitedNanos += System.nanoTime() - startNanos;
+        return isReady;
+    }
+
     private void release(Consumer<Draft> action) {
         if (preview.isPresent()) {
-            preview.get().accept(held.stream().map(Held::draft).toList());
+            preview.get()
+                    .accept(held.all().stream()
+                            .limit(PREVIEW_RECORDS_MAX)
+                            .map(HeldDrafts.Held::draft)
+                            .toList());
             preview = Optional.empty();
         }
+        isReordered |= held.merge();
+        waitedNanos = 0;
         long lastLineNumber = lineNumber;
-        for (Held each : held) {
+        for (HeldDrafts.Held each : held.all()) {
             lineNumber = each.lineNumber();
             action.accept(each.draft());
         }

@@ -6,6 +6,8 @@ import io.ottla.schemas.format.Written;
 import io.ottla.schemas.parse.Parser;
 import io.ottla.tools.command.FailedException;
 import io.ottla.tools.command.Options;
+import io.ottla.tools.decode.ByteText;
+import io.ottla.tools.decode.Decoded;
 import io.ottla.tools.registry.Part;
 import io.ottla.tools.registry.RegistryClient;
 import io.ottla.tools.registry.RemoteSchemas;
@@ -13,12 +15,9 @@ import io.ottla.tools.registry.Subjects;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
@@ -30,16 +29,14 @@ public final class RecordEncoder {
     private final String topic;
     private final boolean keepsPartition;
     private final boolean keepsTimestamp;
-    private final Consumer<String> warnings;
+    private final Doubts doubts;
     private final Map<Part, SchemaChoice> choices = new EnumMap<>(Part.class);
-    private final Set<Part> warned = EnumSet.noneOf(Part.class);
-    private final Set<String> toldDoubts = new HashSet<>();
     private final Optional<JsonForm> form;
 
     public RecordEncoder(
             String topic, Options options, RegistryClient registry, Parser parser, Consumer<String> warnings) {
         this.topic = topic;
-        this.warnings = warnings;
+        doubts = new Doubts(options, warnings);
         form = options.value("--json-form", "plain|avro", "'plain' or 'avro'")
                 .map(name -> JsonForm.valueOf(name.toUpperCase(Locale.ROOT)));
         keepsPartition = options.has("--keep-partition");
@@ -52,6 +49,39 @@ public final class RecordEncoder {
 
     /** @throws FailedException if the key or the value lacks its schema, or does not fit it */
     public ProducerRecord<byte[], byte[]> encode(Draft draft) {
+        return encodeTexts(draft.with(asText(Part.KEY, draft.key(), draft), asText(Part.VALUE, draft.value(), draft)));
+    }
+
+    /** A copy from a topic without a schema has its JSON as bytes. */
+    private Draft.Content asText(Part part, Draft.Content content, Draft draft) {
+        SchemaChoice choice = choices.get(part);
+        if (!(content instanceof Draft.Bytes given) || given.bytes() == null || !choice.hasSubject()) {
+            return content;
+        }
+        if (Decoded.framed(part, given.bytes(), new RecordHeaders(draft.headers()))
+                        .isEmpty()
+                && ByteText.isUtf8(given.bytes())) {
+            String json = new String(given.bytes(), StandardCharsets.UTF_8);
+            if (fits(json, choice.choose(Optional.empty()).orElseThrow())) {
+                return Draft.Text.of(json);
+            }
+        }
+        doubts.raise("a " + part.field() + " was not decoded, and is no JSON that fits the subject '" + choice.subject()
+                + "', so consumers may fail at it");
+        return content;
+    }
+
+    private boolean fits(String json, SchemaChoice.Chosen chosen) {
+        try {
+            chosen.encoder().write(json, Map.of(), form.orElse(JsonForm.UNSTATED));
+            return true;
+        } catch (UnencodableException misfit) {
+            return false;
+        }
+    }
+
+    /** Like {@link #encode}, but bytes stay as they are. */
+    public ProducerRecord<byte[], byte[]> encodeTexts(Draft draft) {
         Headers headers = new RecordHeaders(draft.headers());
         // A text may go beside an encoded key. With nothing to encode, the subject is more likely missing by mistake.
         boolean hasEncodedKey =
@@ -70,14 +100,7 @@ public final class RecordEncoder {
     private byte[] bytesOf(Part part, Draft.Content content, boolean mayBePlain, Headers headers) {
         SchemaChoice choice = choices.get(part);
         return switch (content) {
-            case Draft.Bytes given -> {
-                if (given.bytes() != null && choice.hasSubject() && warned.add(part)) {
-                    warnings.accept(
-                            "a " + part.field() + " that was not decoded is sent as it is, without the schema of '"
-                                    + choice.subject() + "'");
-                }
-                yield given.bytes();
-            }
+            case Draft.Bytes given -> given.bytes();
             case Draft.Text text ->
                 choice.choose(text.named())
                         .map(chosen -> withoutHeader(part, encoded(part, text, chosen), headers))
@@ -97,8 +120,7 @@ public final class RecordEncoder {
             Written written = chosen.encoder().write(text.json(), text.types(), form.orElse(usual));
             written.doubt()
                     .map(doubt -> "a " + part.field() + " may be misread. " + doubt)
-                    .filter(toldDoubts::add)
-                    .ifPresent(warnings);
+                    .ifPresent(doubts::raise);
             return written.bytes();
         } catch (UnencodableException misfit) {
             throw new FailedException("the " + part.field() + " does not fit " + chosen.title() + ": "

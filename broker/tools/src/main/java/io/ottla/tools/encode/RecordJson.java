@@ -30,7 +30,8 @@ public record RecordJson(Map<String, String> members) {
     private static final Set<String> ALWAYS_PRINTED = Set.of("topic", "partition", "offset", "timestamp", "headers");
     private static final Set<String> FIELDS = Stream.of(
                     ALWAYS_PRINTED.stream(),
-                    Stream.of("partitionCount", "incomplete", "leaderEpoch", "state", "transactionOf", "marker"),
+                    Stream.of("partitionCount", "keyChecksum", "incomplete"),
+                    Stream.of("leaderEpoch", "state", "transactionOf", "marker"),
                     Stream.of("", "Base64", "SchemaId", "SchemaGuid", "Types", "Original")
                             .flatMap(ending -> Stream.of("key" + ending, "value" + ending)))
             .flatMap(names -> names)
@@ -85,7 +86,8 @@ public record RecordJson(Map<String, String> members) {
                         .map(partition -> new Draft.Place(
                                 partition,
                                 read("offset", "a whole number", JsonFields::number),
-                                read("partitionCount", "a whole number", JsonFields::integer))),
+                                read("partitionCount", "a whole number", JsonFields::integer),
+                                read("keyChecksum", "a whole number", JsonFields::number))),
                 read("timestamp", "a number of milliseconds", JsonFields::number)
                         .filter(timestampMs -> timestampMs >= 0));
     }

@@ -20,10 +20,12 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 public final class Rounding {
     private final String topic;
     private final Supplier<RemoteSchemas> schemas;
+    private final Doubts doubts;
     private final Consumer<String> warnings;
     private final Set<String> told = new HashSet<>();
 
-    public Rounding(String topic, Supplier<RemoteSchemas> schemas, Consumer<String> warnings) {
+    public Rounding(String topic, Supplier<RemoteSchemas> schemas, Doubts doubts, Consumer<String> warnings) {
+        this.doubts = doubts;
         this.topic = topic;
         this.schemas = schemas;
         this.warnings = warnings;
@@ -52,10 +54,12 @@ public final class Rounding {
                 .ifPresent(number -> warnings.accept("a program such as jq has rounded numbers, and they get their"
                         + " digits back, such as " + number + ". To store a number as the line has it, remove '"
                         + part.field() + "Original'"));
+        // Only a line with its original shows that it was edited. In other lines, such a number may well be exact.
+        Consumer<String> objection = text.original().isPresent() ? doubts::raise : warnings;
         restored.suspect()
                 .filter(number -> told.add("suspect"))
-                .ifPresent(number -> warnings.accept("numbers such as " + number + " are stored as the lines have"
-                        + " them, but a program such as jq may have rounded them"));
+                .map(number -> "a program such as jq may have rounded numbers such as " + number)
+                .ifPresent(objection);
         return text.with(restored.json());
     }
 

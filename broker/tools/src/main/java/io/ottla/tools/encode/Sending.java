@@ -4,7 +4,6 @@ import io.ottla.tools.command.FailedException;
 import io.ottla.tools.command.Failures;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -40,7 +39,7 @@ public final class Sending {
     private final AtomicLong unconfirmed = new AtomicLong();
     private final AtomicReference<Failure> failure = new AtomicReference<>();
     private volatile boolean hasReplacedTimestamps;
-    private long oldestTimestampMs = Long.MAX_VALUE;
+    private boolean isReordered;
 
     /** No topic's limit is below the first value. */
     private int largestBytes = 256;
@@ -63,6 +62,7 @@ public final class Sending {
         } catch (FailedException failed) {
             refusal = failed.getMessage();
         }
+        isReordered = input.isReordered();
         producer.flush();
         // A record that the producer has failed comes before a line that was never sent.
         Failure first = failure.get();
@@ -83,19 +83,17 @@ public final class Sending {
         return hasReplacedTimestamps;
     }
 
-    /** The lowest timestamp that the input has given a record. */
-    public OptionalLong oldestTimestampMs() {
-        return oldestTimestampMs == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(oldestTimestampMs);
-    }
-
     /** After a failure, tells how the written records differ from those before the named line. Empty if they do not. */
     public Optional<String> caveat() {
+        if (unconfirmed.get() > 0) {
+            return Optional.of("Up to " + unconfirmed + " more may be written, which no broker has confirmed");
+        }
+        if (isReordered) {
+            return Optional.of("The records were sent in the order of time, and not in that of their lines");
+        }
         Failure first = failure.get();
         if (first == null) {
             return Optional.empty();
-        }
-        if (unconfirmed.get() > 0) {
-            return Optional.of("Up to " + unconfirmed + " more may be written, which no broker has confirmed");
         }
         long gapLine = firstFailedLine.get();
         if (lastWrittenLine.get() > gapLine) {
@@ -114,7 +112,6 @@ public final class Sending {
             stopAfterFailure();
         }
         Long timestampMs = record.timestamp();
-        oldestTimestampMs = Math.min(oldestTimestampMs, timestampMs == null ? Long.MAX_VALUE : timestampMs);
         try {
             var unused = producer.send(record, (metadata, refusal) -> {
                 if (refusal == null && timestampMs != null && isOtherTime(metadata, timestampMs)) {

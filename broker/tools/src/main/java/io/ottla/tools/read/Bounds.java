@@ -3,7 +3,7 @@ package io.ottla.tools.read;
 import io.ottla.tools.command.FailedException;
 import io.ottla.tools.command.TopicPartitions;
 import io.ottla.tools.scan.Range;
-import io.ottla.tools.scan.Scan;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
@@ -19,19 +20,16 @@ import org.apache.kafka.common.errors.TimeoutException;
 
 /** Turns a selection into a range of offsets for each partition, from the logs as they are now. */
 final class Bounds {
-    /**
-     * Timestamps need not rise, so a record of the chosen times may follow later ones. The search for such records ends
-     * in a partition after its share of this many later records in a row.
-     */
-    private static final int LATER_RECORDS = 100_000;
+    /** Most transactions end within this time. */
+    private static final Duration TRANSACTIONS_WAIT_MAX = Duration.ofSeconds(2);
 
-    private static final int LATER_RECORDS_MIN = 1_000;
+    private static final Duration PAUSE = Duration.ofMillis(50);
 
     private final Consumer<byte[], byte[]> consumer;
     private final Selection selection;
     private final Map<String, Integer> partitionCounts = new HashMap<>();
     private final Map<TopicPartition, Range> logs = new LinkedHashMap<>();
-    private final List<String> remarks = new ArrayList<>();
+    private final Map<TopicPartition, Long> uncommittedEnds;
 
     /** @param highWatermarks returns the ends of partitions with their open transactions, where the consumer omits those */
     Bounds(
@@ -57,10 +55,9 @@ final class Bounds {
         try {
             Map<TopicPartition, Long> starts = consumer.beginningOffsets(partitions);
             // In this order, a record that arrives between the two requests does not look like an open transaction.
-            Map<TopicPartition, Long> uncommittedEnds = highWatermarks.apply(partitions);
+            uncommittedEnds = highWatermarks.apply(partitions);
             Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
             partitions.forEach(partition -> logs.put(partition, new Range(starts.get(partition), ends.get(partition))));
-            noteOpenTransactions(uncommittedEnds);
         } catch (TimeoutException silence) {
             throw new FailedException(
                     "not all partitions have told their offsets in time. A partition may lack a leader,"
@@ -68,23 +65,45 @@ final class Bounds {
         }
     }
 
-    private void noteOpenTransactions(Map<TopicPartition, Long> highWatermarks) {
+    /** Moves the ends past the transactions that were open at the start, since committed records may lie behind those. */
+    void awaitTransactions() {
+        long endNanos = System.nanoTime() + TRANSACTIONS_WAIT_MAX.toNanos();
+        while (!heldBack().isEmpty() && System.nanoTime() - endNanos < 0) {
+            LockSupport.parkNanos(PAUSE.toNanos());
+            consumer.endOffsets(heldBack().keySet())
+                    .forEach((partition, end) ->
+                            logs.computeIfPresent(partition, (_, log) -> new Range(log.from(), end)));
+        }
+    }
+
+    private Map<TopicPartition, Range> heldBack() {
         Map<TopicPartition, Range> hidden = new LinkedHashMap<>(logs);
         hidden.replaceAll((partition, log) ->
-                new Range(log.end(), highWatermarks.getOrDefault(partition, 0L)).within(selection.offsets()));
+                new Range(log.end(), uncommittedEnds.getOrDefault(partition, 0L)).within(selection.offsets()));
         hidden.values().removeIf(Range::isEmpty);
-        hidden.entrySet().stream().findFirst().ifPresent(first -> {
+        return hidden;
+    }
+
+    /** Empty unless an open transaction ends a range early. */
+    Optional<String> remarkOnTransactions() {
+        Map<TopicPartition, Range> hidden = heldBack();
+        return hidden.entrySet().stream().findFirst().map(first -> {
             Range offsets = first.getValue();
-            remarks.add("an open transaction holds back the offsets " + offsets.from() + " to " + (offsets.end() - 1)
+            return "an open transaction holds back the offsets " + offsets.from() + " to " + (offsets.end() - 1)
                     + " of " + first.getKey()
                     + (hidden.size() > 1 ? ", and the ends of " + (hidden.size() - 1) + " more partitions" : "")
-                    + "; --uncommitted prints those records too");
+                    + "; --uncommitted prints those records too, and --stop-early accepts this end";
         });
     }
 
-    /** Tells why the ranges may lack records that the user expects. */
-    List<String> remarks() {
-        return remarks;
+    /** Empty unless a partition has deleted the first chosen offset. The offset 0 stands for any beginning. */
+    Optional<String> remarkOnDeleted() {
+        long from = selection.offsets().from();
+        return logs.entrySet().stream()
+                .filter(log -> from > 0 && from < log.getValue().from())
+                .findFirst()
+                .map(log -> "there is no offset " + from + " any more; " + log.getKey() + " begins at "
+                        + log.getValue().from());
     }
 
     Map<String, Integer> partitionCounts() {
@@ -110,7 +129,8 @@ final class Bounds {
                 + (log.isEmpty() ? " is empty" : " has the offsets " + log.from() + " to " + (log.end() - 1)));
     }
 
-    Map<TopicPartition, Range> ranges(Scan scan) {
+    /** Timestamps need not rise, so a record of the chosen times may lie anywhere after the first one. */
+    Map<TopicPartition, Range> ranges() {
         Map<TopicPartition, Range> ranges = new LinkedHashMap<>(logs);
         ranges.replaceAll((partition, log) -> log.within(selection.offsets()));
         if (selection.times().from() > 0) {
@@ -118,34 +138,12 @@ final class Bounds {
                     firstOffsetsAt(logs.keySet(), selection.times().from());
             ranges.replaceAll((partition, range) -> range.within(new Range(firsts.get(partition), Long.MAX_VALUE)));
         }
-        if (selection.times().hasEnd()) {
-            Map<TopicPartition, Long> ends = endsOfTimes(ranges, scan);
+        if (selection.times().hasEnd() && selection.stopsEarly()) {
+            Map<TopicPartition, Long> ends =
+                    firstOffsetsAt(logs.keySet(), selection.times().end());
             ranges.replaceAll((partition, range) -> range.within(new Range(0, ends.get(partition))));
         }
         return ranges;
-    }
-
-    private Map<TopicPartition, Long> endsOfTimes(Map<TopicPartition, Range> ranges, Scan scan) {
-        Map<TopicPartition, Long> ends =
-                firstOffsetsAt(logs.keySet(), selection.times().end());
-        Map<TopicPartition, Range> later = new HashMap<>(ranges);
-        later.replaceAll((partition, range) -> range.within(new Range(ends.get(partition), Long.MAX_VALUE)));
-        int inRowMax = Math.max(LATER_RECORDS_MIN, LATER_RECORDS / ranges.size());
-        Map<TopicPartition, Integer> inRow = new HashMap<>();
-        scan.read(later, record -> {
-            TopicPartition partition = new TopicPartition(record.topic(), record.partition());
-            if (record.timestamp() >= selection.times().end()) {
-                return inRow.merge(partition, 1, Integer::sum) < inRowMax ? Scan.Next.RECORD : Scan.Next.PARTITION;
-            }
-            inRow.remove(partition);
-            ends.put(partition, record.offset() + 1);
-            return Scan.Next.RECORD;
-        });
-        if (inRow.containsValue(inRowMax)) {
-            remarks.add("the search of a partition has ended after " + inRowMax + " records in a row that are too new"
-                    + " for --until; any older record behind them is missing");
-        }
-        return ends;
     }
 
     /** Returns the offset of each partition's first record from this time on, or else the partition's end. */

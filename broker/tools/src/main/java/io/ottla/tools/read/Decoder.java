@@ -28,12 +28,15 @@ final class Decoder {
     private final Consumer<String> warnings;
     private final Map<Part, Optional<Decoded>> ofLatest = new EnumMap<>(Part.class);
     private final Set<String> warned = new HashSet<>();
+    private final boolean isWanted;
     private ConsumerRecord<byte[], byte[]> latest;
     private boolean isOn;
+    private boolean hasDoubt;
 
     /** @param isOn false to leave all records as they are */
     Decoder(LazyRegistry registry, boolean isOn, Consumer<String> warnings) {
         this.registry = registry;
+        this.isWanted = isOn;
         this.isOn = isOn;
         this.warnings = warnings;
     }
@@ -49,6 +52,18 @@ final class Decoder {
             ofLatest.clear();
         }
         return ofLatest.computeIfAbsent(part, unused -> decode(record, part, framed.get()));
+    }
+
+    /** True if the part seems to name a schema, and stays bytes all the same. */
+    boolean hasFailedAt(ConsumerRecord<byte[], byte[]> record, Part part) {
+        return isWanted
+                && decoded(record, part).isEmpty()
+                && Decoded.framed(part, part.of(record), record.headers()).isPresent();
+    }
+
+    /** True if a record so far may be decoded wrongly. */
+    boolean hasDoubt() {
+        return hasDoubt;
     }
 
     /** Returns the decoded JSON, or else the part's own bytes, which may be null. */
@@ -75,6 +90,7 @@ final class Decoder {
         try {
             ParsedSchema schema = registry.schemas().find(framed.pointer(), part.subjectOf(record.topic()));
             Decoded decoded = Decoded.of(framed, schema);
+            hasDoubt |= decoded.doubt().isPresent();
             decoded.doubt().ifPresent(doubt -> warn(record, part, "may be decoded wrongly. " + doubt));
             return Optional.of(decoded);
         } catch (UndecodableException undecodable) {

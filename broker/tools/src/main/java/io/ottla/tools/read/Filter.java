@@ -27,7 +27,7 @@ final class Filter implements Predicate<ConsumerRecord<byte[], byte[]>> {
 
     private long searched;
 
-    /** The place of the first key or value that the condition needs, and that is no text. */
+    /** The place of the first key or value that the condition needs, and that is neither text nor decoded. */
     private Optional<String> unreadable = Optional.empty();
 
     Filter(Options options, Selection selection, Decoder decoder) {
@@ -44,32 +44,37 @@ final class Filter implements Predicate<ConsumerRecord<byte[], byte[]>> {
     }
 
     boolean isSearch() {
-        return search.isPresent() || !wanted.isEmpty();
+        return search.isPresent() || !wanted.isEmpty() || selection.times().hasEnd();
     }
 
     long searched() {
         return searched;
     }
 
-    /** Tells what seems to be mistyped in the condition. */
-    List<String> remarks() {
-        List<String> remarks = new ArrayList<>(search.map(Search::doubts).orElse(List.of()));
-        search.map(Search::missedFields)
+    /** Tells of fields that may be mistyped. */
+    Optional<String> remark() {
+        return search.map(Search::missedFields)
                 .filter(fields -> !fields.isEmpty())
-                .ifPresent(fields -> remarks.add("no record has the fields of the condition ("
-                        + String.join(", ", fields) + "); check their names"));
-        unreadable.ifPresent(place -> remarks.add("the condition passes over bytes that are not UTF-8, such as " + place
-                + "; --find searches those too"));
-        return remarks;
+                .map(fields -> "no record has the fields of the condition (" + String.join(", ", fields)
+                        + "); check their names");
+    }
+
+    /** Tells why the condition may have judged records wrongly. */
+    List<String> flaws() {
+        List<String> flaws = new ArrayList<>(search.map(Search::doubts).orElse(List.of()));
+        unreadable.ifPresent(
+                place -> flaws.add("the condition passes over bytes that are not UTF-8 or not decoded, such" + " as "
+                        + place + "; --find searches those too"));
+        return flaws;
     }
 
     @Override
     public boolean test(ConsumerRecord<byte[], byte[]> record) {
+        searched++;
         if (!selection.times().contains(record.timestamp())
                 || !selection.offsets().contains(record.offset())) {
             return false;
         }
-        searched++;
         return (search.isEmpty() || meets(search.get(), record))
                 && (wanted.isEmpty() || wanted.stream().allMatch(text -> hasText(record, text)));
     }
@@ -78,9 +83,10 @@ final class Filter implements Predicate<ConsumerRecord<byte[], byte[]>> {
         Search.Parts parts = new Search.Parts() {
             @Override
             public Optional<String> text(boolean isKey) {
-                Optional<String> text = decoder.text(record, isKey ? Part.KEY : Part.VALUE);
-                if (text.isEmpty() && unreadable.isEmpty()) {
-                    unreadable = Optional.of(Decoded.placeOf(record, isKey ? Part.KEY : Part.VALUE));
+                Part part = isKey ? Part.KEY : Part.VALUE;
+                Optional<String> text = decoder.text(record, part);
+                if (unreadable.isEmpty() && (text.isEmpty() || decoder.hasFailedAt(record, part))) {
+                    unreadable = Optional.of(Decoded.placeOf(record, part));
                 }
                 return text;
             }
@@ -99,7 +105,11 @@ final class Filter implements Predicate<ConsumerRecord<byte[], byte[]>> {
                 return values;
             }
         };
-        return condition.judge(parts) == Where.Verdict.HOLDS;
+        Optional<String> unreadableBefore = unreadable;
+        boolean holds = condition.judge(parts) == Where.Verdict.HOLDS;
+        // Another clause may have made up for the unreadable part.
+        unreadable = holds ? unreadableBefore : unreadable;
+        return holds;
     }
 
     private boolean hasText(ConsumerRecord<byte[], byte[]> record, String text) {

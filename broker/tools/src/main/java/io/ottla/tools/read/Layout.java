@@ -29,7 +29,11 @@ interface Layout {
             line.begin(record);
             addPart(line, Part.KEY, record.key(), key);
             addPart(line, Part.VALUE, record.value(), value);
-            line.number("partitionCount", partitionCounts.get(record.topic()));
+            int partitionCount = partitionCounts.get(record.topic());
+            line.number("partitionCount", partitionCount);
+            if (record.key() != null && partitionCount > 1) {
+                line.number("keyChecksum", JsonLine.checksumOfKey(record.key()));
+            }
             line.end(record.headers());
             if (screen.isPresent()) {
                 out.add(screen.json(forScreen.drain()));

@@ -4,19 +4,24 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.placement.KeyOrder;
 import io.ottla.placement.Partitioner;
+import io.ottla.tools.command.FailedException;
 import io.ottla.tools.decode.Decoded;
 import io.ottla.tools.encode.RecordJson;
 import io.ottla.tools.registry.Part;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 
-/** Warns, once for each cause, of output from which {@code ottla write} cannot get the printed fields back. */
+/**
+ * Notices output from which {@code ottla write} cannot get the printed fields back. If the output goes straight to that
+ * command, the read ends before the first such record. Otherwise, each cause is told once.
+ */
 final class Losses {
+    private static final String REMEDY =
+            "; --json keeps each record as it is, and --format prints lines without this check";
+
     private enum Cause {
         NULL("is null, which a line cannot tell from an empty value"),
         BLANK("is empty or blank, and 'ottla write' skips its line"),
@@ -35,17 +40,16 @@ final class Losses {
     }
 
     private final Decoder decoder;
-    private final Consumer<String> warnings;
+    private final Printer printer;
     private final Set<Cause> told = EnumSet.noneOf(Cause.class);
-    private final BooleanSupplier feedsWriteCommand;
     private KeyOrder order;
     private boolean hasToldHeader;
     private boolean isFirstLine = true;
+    private boolean feedsWriteCommand;
 
-    Losses(Decoder decoder, BooleanSupplier feedsWriteCommand, Consumer<String> warnings) {
-        this.feedsWriteCommand = feedsWriteCommand;
+    Losses(Decoder decoder, Printer printer) {
         this.decoder = decoder;
-        this.warnings = warnings;
+        this.printer = printer;
     }
 
     /** Kafka's client reads a header's name as UTF-8, and replaces other bytes. */
@@ -53,7 +57,7 @@ final class Losses {
         for (Header header : record.headers()) {
             if (!hasToldHeader && header.key().indexOf('\uFFFD') >= 0) {
                 hasToldHeader = true;
-                warnings.accept("a header's name at offset " + record.offset() + " of " + record.topic() + "-"
+                printer.warnOfFlaw("a header's name at offset " + record.offset() + " of " + record.topic() + "-"
                         + record.partition() + " has U+FFFD, which may stand for bytes that are not UTF-8");
             }
         }
@@ -62,17 +66,18 @@ final class Losses {
     /** For a line with only the value. */
     void checkValue(ConsumerRecord<byte[], byte[]> record) {
         byte[] value = decoder.bytes(record, Part.VALUE);
-        if (isFirstLine && value != null && has(value, '{') && RecordJson.isTakenAsRecord(new String(value, UTF_8))) {
+        boolean isFirst = isFirstLine;
+        checkCopy(record, record.key() != null, "keys, headers, timestamps or partitions");
+        if (isFirst && value != null && has(value, '{') && RecordJson.isTakenAsRecord(new String(value, UTF_8))) {
             tell(Cause.RECORD, record, Part.VALUE);
         }
-        checkCopy("keys, headers, timestamps or partitions");
         checkStart(record, Part.VALUE, value);
         checkEnd(record, value, true);
     }
 
     /** For a line with the key, a tab and the value. */
     void checkKeyAndValue(ConsumerRecord<byte[], byte[]> record) {
-        checkCopy("headers, timestamps or partitions");
+        checkCopy(record, false, "headers, timestamps or partitions");
         checkOrder(record);
         byte[] key = decoder.bytes(record, Part.KEY);
         if (key != null && key.length == 0) {
@@ -85,12 +90,18 @@ final class Losses {
     }
 
     /** Other programs, such as grep, expect no more than the lines have. */
-    private void checkCopy(String missingFields) {
-        if (isFirstLine && feedsWriteCommand.getAsBoolean()) {
-            warnings.accept(
-                    "these lines give 'ottla write' no " + missingFields + "; --json keeps each record as it is");
+    private void checkCopy(ConsumerRecord<byte[], byte[]> record, boolean losesKey, String missingFields) {
+        if (isFirstLine) {
+            isFirstLine = false;
+            feedsWriteCommand = printer.feedsWriteCommand();
+            if (feedsWriteCommand) {
+                printer.warn("these lines give 'ottla write' no " + missingFields + REMEDY);
+            }
         }
-        isFirstLine = false;
+        if (feedsWriteCommand && (losesKey || record.headers().iterator().hasNext())) {
+            throw new FailedException("the copy ends before offset " + record.offset() + " of " + record.topic() + "-"
+                    + record.partition() + ", which would lose its " + (losesKey ? "key" : "headers") + REMEDY);
+        }
     }
 
     private void checkOrder(ConsumerRecord<byte[], byte[]> record) {
@@ -98,7 +109,7 @@ final class Losses {
             return;
         }
         if (order == null) {
-            order = new KeyOrder();
+            order = new KeyOrder(Runtime.getRuntime().maxMemory());
         }
         long fingerprint =
                 Partitioner.fingerprintOf(record.key()) + record.topic().hashCode();
@@ -142,7 +153,11 @@ final class Losses {
 
     private void tell(Cause cause, ConsumerRecord<byte[], byte[]> record, Part part) {
         if (told.add(cause)) {
-            warnings.accept(Decoded.placeOf(record, part) + " " + cause.text + "; --json keeps each record as it is");
+            String loss = Decoded.placeOf(record, part) + " " + cause.text + REMEDY;
+            if (feedsWriteCommand) {
+                throw new FailedException(loss);
+            }
+            printer.warnOfFlaw(loss);
         }
     }
 }

@@ -37,6 +37,7 @@ final class Printer implements Scan.Observer {
     private BooleanSupplier hasReaderEnded = () -> false;
     private BooleanSupplier isReaderWriteCommand = () -> false;
     private Optional<Supplier<String>> progress = Optional.empty();
+    private boolean isFlawed;
     private long printedAtNanos = System.nanoTime();
 
     Printer(WritableByteChannel out, ProgressBar bar) {
@@ -91,6 +92,17 @@ final class Printer implements Scan.Observer {
     public void warn(String message) {
         bar.clear();
         warnings.accept(message);
+    }
+
+    /** Tells why the output is incomplete or may be wrong. The command goes on, and fails at its end. */
+    @Override
+    public void warnOfFlaw(String message) {
+        isFlawed = true;
+        warn(message);
+    }
+
+    boolean isFlawed() {
+        return isFlawed;
     }
 
     void flush() {

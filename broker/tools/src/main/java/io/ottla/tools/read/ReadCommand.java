@@ -36,6 +36,9 @@ public final class ReadCommand {
             text("--count", "N", "Ends after N records."),
             flag("--follow", "Waits for new records at the end. With --last 0, prints only those.")
                     .orShort("-f"),
+            flag(
+                    "--stop-early",
+                    "Ends a partition at its first record that is too new for --until, and at an open transaction. That is faster, but may miss records."),
             flag("--uncommitted", "Also prints the records of open and aborted transactions."));
 
     private static final List<Option<?>> LAYOUT = List.of(

@@ -28,7 +28,7 @@ public final class ReadRehearsal {
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings)) {
             Bounds bounds = new Bounds(consumer, selection, partitions -> highWatermarks.await());
             Scan scan = new Scan(consumer, Printer.ofStandardOutput());
-            Map<TopicPartition, Range> ranges = bounds.ranges(scan);
+            Map<TopicPartition, Range> ranges = bounds.ranges();
             TimeOrder.isNeeded(scan, ranges, bounds.partitionCounts());
             bounds.beyondEnds();
             new LastRecords(scan, bounds, ranges, 1).read(record -> true, record -> Scan.Next.RECORD);

@@ -25,6 +25,8 @@ final class Reading {
     private final Filter filter;
     private final Layout layout;
     private final Printer printer;
+    private final Decoder decoder;
+    private final boolean follows;
     private final long countMax;
     private final boolean printsKeys;
     private final java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> lossCheck;
@@ -35,6 +37,8 @@ final class Reading {
     Reading(Options options, Selection selection, Decoder decoder, Screen screen, Printer printer) {
         this.selection = selection;
         this.printer = printer;
+        this.decoder = decoder;
+        this.follows = options.has("--follow");
         this.filter = new Filter(options, selection, decoder);
         this.countMax = options.count("--count").orElse(Long.MAX_VALUE);
         options.refuseTogether("--json", "--format", "--keys");
@@ -44,7 +48,7 @@ final class Reading {
                 ? Layout.json(decoder, partitionCounts, screen)
                 : new Template(template, !options.has("--no-newline"), decoder, screen, ZoneId.systemDefault());
         this.printsKeys = options.has("--json") || template.contains("{key");
-        Losses losses = new Losses(decoder, printer::feedsWriteCommand, printer::warn);
+        Losses losses = new Losses(decoder, printer);
         if (options.has("--json")) {
             lossCheck = losses::checkJson;
         } else if (screen.isPresent() || options.has("--format") || options.has("--no-newline")) {
@@ -63,14 +67,21 @@ final class Reading {
      * Returns false if the count is reached.
      *
      * @param highWatermarks returns the ends of partitions with their open transactions
+     * @throws FailedException after the last record, if the output is incomplete or may be wrong
      */
     boolean readToEnds(
             Consumer<byte[], byte[]> consumer,
             Function<List<TopicPartition>, Map<TopicPartition, Long>> highWatermarks) {
         Bounds bounds = new Bounds(consumer, selection, highWatermarks);
+        boolean acceptsOpenEnd = follows || selection.stopsEarly();
+        if (!acceptsOpenEnd) {
+            bounds.awaitTransactions();
+        }
         partitionCounts.putAll(bounds.partitionCounts());
         beyondEnds = bounds.beyondEnds();
-        bounds.remarkOnOffsets().ifPresent(printer::warn);
+        bounds.remarkOnDeleted()
+                .ifPresentOrElse(
+                        printer::warnOfFlaw, () -> bounds.remarkOnOffsets().ifPresent(printer::warn));
         if (countMax == 0) {
             return false;
         }
@@ -83,12 +94,16 @@ final class Reading {
             boolean wantsMore = read(scan, bounds);
             printer.flush();
             if (wantsMore || selection.last().isPresent()) {
-                bounds.remarks().forEach(printer::warn);
+                bounds.remarkOnTransactions().ifPresent(acceptsOpenEnd ? printer::warn : printer::warnOfFlaw);
             }
-            filter.remarks().forEach(printer::warn);
+            filter.flaws().forEach(printer::warnOfFlaw);
+            filter.remark().ifPresent(printer::warn);
             if (printed > 0 && !layout.missedFields().isEmpty()) {
                 printer.warn("no record has these fields of --format: " + String.join(" ", layout.missedFields())
                         + "; check their names");
+            }
+            if (!follows || !wantsMore) {
+                failIfFlawed();
             }
             return wantsMore;
         } finally {
@@ -97,8 +112,14 @@ final class Reading {
         }
     }
 
+    private void failIfFlawed() {
+        if (printer.isFlawed() || decoder.hasDoubt()) {
+            throw new FailedException("the output is incomplete or may be wrong, as the warnings above tell");
+        }
+    }
+
     private boolean read(Scan scan, Bounds bounds) {
-        Map<TopicPartition, Range> ranges = bounds.ranges(scan);
+        Map<TopicPartition, Range> ranges = bounds.ranges();
         if (selection.last().isPresent()) {
             return new LastRecords(scan, bounds, ranges, selection.last().getAsInt()).read(filter, this::print);
         }
@@ -125,6 +146,7 @@ final class Reading {
                     lookAtNanos = System.nanoTime() + LOOK_EVERY.toNanos();
                 }
             }
+            failIfFlawed();
         } finally {
             printer.flush();
         }

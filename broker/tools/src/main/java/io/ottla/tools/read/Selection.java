@@ -20,8 +20,10 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param partitions empty for all
  * @param last the number of newest records
+ * @param stopsEarly true if a partition ends at its first record that is too new, and at an open transaction
  */
-record Selection(List<String> topics, List<Range> partitions, Range offsets, Range times, OptionalInt last) {
+record Selection(
+        List<String> topics, List<Range> partitions, Range offsets, Range times, OptionalInt last, boolean stopsEarly) {
     /** The search for the last records keeps about 40 bytes for each. */
     private static final int LAST_MAX = 1_000_000;
 
@@ -52,7 +54,8 @@ record Selection(List<String> topics, List<Range> partitions, Range offsets, Ran
                 partitionsOf(options),
                 offsets,
                 times,
-                last.stream().mapToInt(Math::toIntExact).findAny());
+                last.stream().mapToInt(Math::toIntExact).findAny(),
+                options.has("--stop-early"));
     }
 
     private static void refuseFormsOfKcat(Options options) {

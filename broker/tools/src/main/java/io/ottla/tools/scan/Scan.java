@@ -36,6 +36,11 @@ public final class Scan {
         default void polled(long passed, long total) {}
 
         void warn(String message);
+
+        /** Tells of records that the scan has missed. */
+        default void warnOfFlaw(String message) {
+            warn(message);
+        }
     }
 
     private final Consumer<byte[], byte[]> consumer;
@@ -158,7 +163,7 @@ public final class Scan {
                 throw new FailedException(partition + " no longer reaches offset " + position
                         + "; its log was truncated, or the topic was created again");
             }
-            observer.warn("offsets " + position + " to " + (start - 1) + " of " + partition
+            observer.warnOfFlaw("offsets " + position + " to " + (start - 1) + " of " + partition
                     + " were deleted before they were read");
             consumer.seek(partition, start);
             advance(partition, start);

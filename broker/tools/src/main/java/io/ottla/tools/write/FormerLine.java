@@ -38,7 +38,10 @@ final class FormerLine {
                     new Draft.Bytes(bytesOf(line, "value")),
                     headers,
                     Optional.of(new Draft.Place(
-                            line.integer("partition"), Optional.of(line.number("offset")), Optional.empty())),
+                            line.integer("partition"),
+                            Optional.of(line.number("offset")),
+                            Optional.empty(),
+                            Optional.empty())),
                     Optional.of(line.number("time")).filter(timestampMs -> timestampMs >= 0));
         } catch (Json.InvalidJsonException
                 | IllegalArgumentException

@@ -3,6 +3,7 @@ package io.ottla.tools.write;
 import io.ottla.storage.json.CompactJson;
 import io.ottla.tools.command.FailedException;
 import io.ottla.tools.command.Options;
+import io.ottla.tools.encode.Doubts;
 import io.ottla.tools.encode.Draft;
 import io.ottla.tools.encode.Input;
 import io.ottla.tools.encode.RecordJson;
@@ -34,14 +35,16 @@ final class LineForm implements Input.Form {
     private final boolean encodes;
     private final boolean readsFile;
     private final boolean keepsTimestamps;
+    private final Doubts doubts;
     private final Consumer<String> warnings;
     private final Set<String> warned = new HashSet<>();
     private Shape shape;
     private boolean isGuessed;
     private boolean hasFormerLines;
 
-    LineForm(Options options, Consumer<String> warnings) {
+    LineForm(Options options, Doubts doubts, Consumer<String> warnings) {
         this.warnings = warnings;
+        this.doubts = doubts;
         options.refuseTogether("--json", "--plain");
         options.refuseTogether("--json", "--whole", "--keys", "--tombstones");
         options.refuseTogether("--json", "--whole", "--key-separator", "--tombstones");
@@ -119,8 +122,8 @@ final class LineForm implements Input.Form {
         if (shape == Shape.RECORDS) {
             RecordJson line = RecordJson.required(text);
             if (line.members().containsKey("payload") && text.indexOf('\uFFFD') >= 0) {
-                warnOnce("a line of kcat has U+FFFD, which jq and editors put in place of binary data; such a record"
-                        + " is stored as the line has it. 'ottla read --json' keeps all bytes");
+                doubts.raise("a line of kcat has U+FFFD, which jq and editors put in place of binary data;"
+                        + " 'ottla read --json' keeps all bytes");
             }
             return record(KcatLine.translated(line), text);
         }
@@ -154,14 +157,14 @@ final class LineForm implements Input.Form {
             return Optional.empty();
         }
         if (record.members().containsKey("transactionOf")) {
-            warnOnce("records of transactions are written as plain records, even if their transaction was aborted");
+            doubts.raise("a record of a transaction would become a plain record, even if the transaction was aborted");
         }
         try {
             Draft draft = record.draft();
             if (keepsTimestamps
                     && draft.timestampMs().filter(LineForm::hasTenDigits).isPresent()) {
-                warnOnce("a timestamp of 10 digits counts as milliseconds, and so lies in 1970; retention may soon"
-                        + " delete the record. Multiply seconds by 1000, or add --new-timestamps");
+                doubts.raise("a timestamp of 10 digits counts as milliseconds, and so lies in 1970. Multiply seconds"
+                        + " by 1000, or add --new-timestamps");
             }
             if (keepsTimestamps
                     && record.members().getOrDefault("timestamp", "").startsWith("-")) {

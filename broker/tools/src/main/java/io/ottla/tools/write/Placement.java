@@ -1,12 +1,14 @@
 package io.ottla.tools.write;
 
-import io.ottla.placement.KeyOrder;
 import io.ottla.placement.KeySample;
 import io.ottla.placement.Partitioner;
 import io.ottla.tools.command.FailedException;
 import io.ottla.tools.command.Options;
 import io.ottla.tools.command.WrongUseException;
+import io.ottla.tools.encode.Doubts;
 import io.ottla.tools.encode.Draft;
+import io.ottla.tools.encode.OrderCheck;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +22,9 @@ import java.util.function.Supplier;
  *
  * <ol>
  *   <li>A record that was read from a topic with as many partitions keeps its partition. That is right whichever
- *       partitioner the applications use. A line that names a partition but no offset gets that partition too.
+ *       partitioner the applications use.
+ *       The exceptions are a key with other bytes than it had, and a key that the topic's own keys put elsewhere. A line
+ *       that names a partition but no offset always gets that partition.
  *   <li>A record with a key goes by the key's hash; see {@link PartitionerChoice}.
  *   <li>Records without a key stay with those of their former partition.
  * </ol>
@@ -35,8 +39,7 @@ final class Placement {
 
     private enum Warning {
         MOVED,
-        LATE,
-        ELSEWHERE
+        KEPT
     }
 
     private final Optional<Integer> chosen;
@@ -46,23 +49,24 @@ final class Placement {
     private final boolean hasOneKey;
     private final boolean deletesKeys;
     private final Consumer<String> warnings;
+    private final Doubts doubts;
+    private final OrderCheck order;
     private final KeySample kept = new KeySample();
     private final PartitionerChoice choice;
     private final Set<Warning> told = new HashSet<>();
     private Optional<TopicKeys> topic = Optional.empty();
     private boolean isLeftToProducer;
-    private Partitioner partitioner;
-    private KeySample.Fit topicFit;
     private Tombstones tombstones;
-    private KeyOrder order;
     private int keptKeys;
     private int keptCount;
 
-    Placement(Options options, Consumer<String> warnings) {
+    Placement(Options options, Doubts doubts, Consumer<String> warnings) {
         options.refuseTogether("--partition", "--keep-partition", "--repartition");
         options.refuseTogether("--partition", "--keep-partition", "--partitioner");
         this.warnings = warnings;
-        choice = new PartitionerChoice(warnings);
+        this.doubts = doubts;
+        order = new OrderCheck(doubts);
+        choice = new PartitionerChoice(doubts, warnings);
         chosen = options.value("--partition", "\\d{1,9}", "the number of a partition")
                 .map(Integer::valueOf);
         named = options.value("--partitioner")
@@ -78,6 +82,7 @@ final class Placement {
 
     void lookInto(TopicKeys keys) {
         topic = Optional.of(keys);
+        choice.lookInto(keys);
     }
 
     /** For a producer whose settings name a partitioner. */
@@ -94,14 +99,17 @@ final class Placement {
 
     /** Empty if the producer chooses, which it does by murmur2. */
     Optional<Integer> partitionOf(Draft draft, byte[] key, int count) {
-        Optional<Integer> fixed = fixedPartitionOf(draft, count);
+        if (key != null && count > 1 && chosen.isEmpty() && named.isEmpty() && !keeps && !isLeftToProducer) {
+            choice.look(count);
+        }
+        Optional<Integer> fixed = fixedPartitionOf(draft, key, count);
         if (fixed.orElse(0) >= count) {
             throw new FailedException("the topic has no partition " + fixed.orElseThrow() + ", but only "
                     + (count == 1 ? "0" : "0 to " + (count - 1)));
         }
         if (fixed.isPresent() || count == ANY_COUNT) {
             if (key != null && chosen.isEmpty() && !keeps) {
-                fixed.ifPresent(partition -> checkKept(draft, key, partition, count));
+                fixed.ifPresent(partition -> noteKept(draft, key, partition, count));
             }
             checkOrder(draft, key, fixed.orElse(-1));
             return fixed;
@@ -111,10 +119,11 @@ final class Placement {
             partition.ifPresent(found -> checkMove(draft.place().orElseThrow(), found, count));
             return partition;
         }
-        int home = homeOf(key, count);
+        // A tombstone needs no home, since it also goes to each partition that has its key.
+        int home = homeOf(key, count, !draft.isTombstone());
         draft.place().ifPresent(place -> checkMove(place, home, count));
         checkOrder(draft, key, home);
-        return home < 0 || (named.isEmpty() && partitioner == Partitioner.MURMUR2)
+        return home < 0 || (named.isEmpty() && home == Partitioner.MURMUR2.partitionOf(key, count))
                 ? Optional.empty()
                 : Optional.of(home);
     }
@@ -123,11 +132,11 @@ final class Placement {
     List<Integer> furtherPartitionsOf(Draft tombstone, byte[] key, int count) {
         if (topic.isEmpty()
                 || (count == 1 && !deletesKeys)
-                || fixedPartitionOf(tombstone, count).isPresent()) {
+                || fixedPartitionOf(tombstone, key, count).isPresent()) {
             return List.of();
         }
         if (tombstones == null) {
-            tombstones = new Tombstones(topic.get(), count, each -> homeOf(each, count), warnings);
+            tombstones = new Tombstones(topic.get(), count, each -> homeOf(each, count, false), doubts, warnings);
         }
         return tombstones.furtherPartitionsOf(key, count);
     }
@@ -141,52 +150,58 @@ final class Placement {
             KeySample.Fit fit = kept.bestFit(keptCount);
             if (!fit.isProven() && fit.keys() >= KEPT_KEYS_MIN) {
                 warnOnce(
-                        Warning.ELSEWHERE,
+                        Warning.KEPT,
                         () -> "records have kept the partitions of their lines, but no hash gives their keys those"
                                 + " partitions. If the keys were changed, --repartition places the records anew");
             }
         }
     }
 
-    private Optional<Integer> fixedPartitionOf(Draft draft, int count) {
+    private Optional<Integer> fixedPartitionOf(Draft draft, byte[] key, int count) {
         return chosen.or(() -> draft.place()
-                .filter(place -> keeps
-                        || (!goesByKey
-                                && (place.offset().isEmpty()
-                                        || place.partitionCount().orElse(0) == count)))
+                .filter(place -> keeps || (!goesByKey && (!draft.isCopy() || mayStay(draft, key, count))))
                 .map(Draft.Place::partition));
     }
 
-    /** Returns the partition by the key's hash; -1 if only the producer knows it. */
-    private int homeOf(byte[] key, int count) {
-        if (partitioner == null) {
-            partitioner = named.orElseGet(
-                    () -> count == 1 || isLeftToProducer ? Partitioner.MURMUR2 : choice.choose(topic, count));
+    private boolean mayStay(Draft copy, byte[] key, int count) {
+        Draft.Place place = copy.place().orElseThrow();
+        if (place.partitionCount().orElse(0) != count) {
+            return false;
         }
-        return isLeftToProducer ? -1 : partitioner.partitionOf(key, count);
+        if (key == null || count == 1) {
+            return true;
+        }
+        boolean isChanged = place.hadOtherKeyThan(key)
+                || copy.key()
+                        .knownBytes()
+                        .filter(read -> !Arrays.equals(read, key))
+                        .isPresent();
+        return !isChanged
+                && (isLeftToProducer
+                        || choice.certainHomeOf(key, count).orElse(place.partition()) == place.partition());
     }
 
-    private void checkKept(Draft draft, byte[] key, int partition, int count) {
+    /** Returns the partition by the key's hash; -1 if only the producer knows it, or if it is unknown and not needed. */
+    private int homeOf(byte[] key, int count, boolean isNeeded) {
+        if (isLeftToProducer) {
+            return -1;
+        }
+        if (named.isPresent() || count == 1) {
+            return named.orElse(Partitioner.MURMUR2).partitionOf(key, count);
+        }
+        return isNeeded
+                ? choice.homeOf(key, count)
+                : choice.likelyHomeOf(key, count).orElse(-1);
+    }
+
+    /** Without a key's checksum, as in a file of the console, only many keys together hint at an edit. */
+    private void noteKept(Draft draft, byte[] key, int partition, int count) {
         if (keptKeys < KEPT_KEYS_MAX
-                && draft.place().flatMap(Draft.Place::offset).isPresent()) {
+                && draft.isCopy()
+                && draft.place().flatMap(Draft.Place::keyChecksum).isEmpty()) {
             kept.add(key, partition);
             keptKeys++;
             keptCount = count;
-        }
-        if (topicFit == null) {
-            topicFit = topic.filter(keys -> count > 1)
-                    .flatMap(TopicKeys::sample)
-                    .orElseGet(KeySample::new)
-                    .bestFit(count);
-        }
-        if (topicFit.isProven()
-                && topicFit.strays() == 0
-                && topicFit.partitioner().partitionOf(key, count) != partition) {
-            warnOnce(
-                    Warning.ELSEWHERE,
-                    () ->
-                            "records keep the partitions of their lines, but the topic's own keys are placed otherwise, by "
-                                    + topicFit.partitioner().title() + "; --repartition places the records like those");
         }
     }
 
@@ -194,35 +209,22 @@ final class Placement {
         if (partition != place.partition() && !goesByKey) {
             warnOnce(
                     Warning.MOVED,
-                    () -> "records get other partitions than they had, since "
-                            + place.partitionCount()
-                                    .map(source -> "their source has " + source + " and the topic has " + count)
-                                    .orElse("the lines do not tell that their source has " + count + " too")
+                    () -> "records get other partitions than they had, since " + causeOfMove(place, count)
                             + "; --keep-partition keeps the partitions");
         }
     }
 
-    /** @param target the record's new partition. The order of a key's records matters only within a partition */
+    private static String causeOfMove(Draft.Place place, int count) {
+        return place.partitionCount()
+                .map(source -> source == count
+                        ? "their keys have other bytes now, or the topic's own keys are placed otherwise"
+                        : "their source has " + source + " and the topic has " + count)
+                .orElse("the lines do not tell that their source has " + count + " too");
+    }
+
     private void checkOrder(Draft draft, byte[] key, int target) {
-        if (key == null
-                || hasOneKey
-                || draft.place().flatMap(Draft.Place::offset).isEmpty()) {
-            return;
-        }
-        if (order == null) {
-            order = new KeyOrder();
-        }
-        Draft.Place place = draft.place().orElseThrow();
-        long offset = place.offset().orElseThrow();
-        boolean isTombstone = draft.value() instanceof Draft.Bytes value && value.bytes() == null;
-        long timestampMs = draft.timestampMs().orElse(0L);
-        if (order.isLate(
-                Partitioner.fingerprintOf(key) + target, place.partition(), offset, timestampMs, isTombstone)) {
-            warnOnce(
-                    Warning.LATE,
-                    () -> "a key may end with an old value, since its record at offset " + offset + " of partition "
-                            + place.partition() + " follows one that may be newer; sort the lines by timestamp and"
-                            + " offset, or keep partitions apart by --keep-partition");
+        if (!hasOneKey) {
+            order.check(draft, key, target);
         }
     }
 

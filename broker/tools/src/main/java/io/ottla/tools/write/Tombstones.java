@@ -1,6 +1,7 @@
 package io.ottla.tools.write;
 
 import io.ottla.placement.Partitioner;
+import io.ottla.tools.encode.Doubts;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
@@ -21,14 +22,19 @@ final class Tombstones {
     private long unknown;
 
     /** @param homes returns a key's home, or -1 if that is unknown */
-    Tombstones(TopicKeys topic, int partitionCount, ToIntFunction<byte[]> homes, Consumer<String> warnings) {
+    Tombstones(
+            TopicKeys topic,
+            int partitionCount,
+            ToIntFunction<byte[]> homes,
+            Doubts doubts,
+            Consumer<String> warnings) {
         this.homes = homes;
         this.warnings = warnings;
         isSearched = topic.forEach((key, partition) ->
                 (partition == homes.applyAsInt(key) ? atHome : strays).add(Partitioner.fingerprintOf(key), partition));
         if (!isSearched && partitionCount > 1) {
-            warnings.accept("a key keeps its value in any other partition than that of its hash, since the topic"
-                    + " cannot be searched (" + topic.problem() + ")");
+            doubts.raise("a key may keep its value in another partition, since the topic cannot be searched ("
+                    + topic.problem() + "). With --no-lookup, a tombstone goes only to the partition of its hash");
         }
     }
 

@@ -57,9 +57,12 @@ public final class WriteCommand {
                     "--partitioner",
                     "HASH",
                     "Places keys by murmur2 (Java), crc32 (librdkafka) or fnv1a (sarama). By default, the topic's newest keys show the hash."),
-            flag("--no-lookup", "Reads no keys of the topic. A tombstone then goes only to the partition of its hash."),
+            flag(
+                    "--no-lookup",
+                    "Reads no records of the topic. A tombstone then goes only to the partition of its hash."),
             flag("--new-timestamps", "Copied records get the present time."),
             text("--compression", "CODEC", "gzip, snappy, lz4, zstd or none."),
+            AddedOptions.FORCE,
             flag("--dry-run", "Checks the input, and sends nothing."));
 
     private static final List<Option<?>> SCHEMAS =
@@ -132,6 +135,8 @@ public final class WriteCommand {
                 int existing = TopicPartitions.count(consumer, topic);
                 if (existing > 0) {
                     writing.lookInto(consumer);
+                } else {
+                    writing.checkNewName(consumer.listTopics().keySet());
                 }
                 if (options.has("--dry-run")) {
                     rehearse(topic, existing, writing, writing.drafts(in));
@@ -139,7 +144,7 @@ public final class WriteCommand {
                 }
                 long startNanos = System.nanoTime();
                 try (Producer<byte[], byte[]> producer = new KafkaProducer<>(ofProducer(settings, existing))) {
-                    checkTimestamps(send(producer, topic, existing, writing, writing.drafts(in)), topic, settings);
+                    checkTimestamps(send(producer, topic, existing, writing, writing.drafts(in)));
                 }
                 if (existing > 0 && writing.hasKeys() && System.nanoTime() - startNanos > LONG_RUN_MIN.toNanos()) {
                     checkGrowth(topic, existing, ofConsumer);
@@ -156,14 +161,10 @@ public final class WriteCommand {
                 + (existing > 0 ? "" : ", and there is no topic '" + topic + "' so far"));
     }
 
-    private static void checkTimestamps(Sending sent, String topic, Map<String, Object> settings) {
+    private static void checkTimestamps(Sending sent) {
         if (sent.hasReplacedTimestamps()) {
             Program.say("the records have the broker's time in place of their timestamps, since the topic has"
                     + " message.timestamp.type=LogAppendTime");
-        } else if (sent.oldestTimestampMs().isPresent()) {
-            Duration age = Duration.ofMillis(
-                    System.currentTimeMillis() - sent.oldestTimestampMs().getAsLong());
-            Retention.warningFor(topic, age, settings).ifPresent(Program::say);
         }
     }
 
@@ -171,8 +172,8 @@ public final class WriteCommand {
     private static void checkGrowth(String topic, int countAtStart, Map<String, Object> ofConsumer) {
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(ofConsumer)) {
             if (consumer.partitionsFor(topic, CREATION_MAX).size() > countAtStart) {
-                Program.say("the topic has got more partitions meanwhile, so keys and tombstones may have missed their"
-                        + " new partitions; write them again");
+                throw new FailedException("the topic has got more partitions meanwhile, so keys and tombstones may have"
+                        + " missed their new partitions; write them again");
             }
         } catch (KafkaException unknown) {
             // All records are written, which is what the exit code tells.
@@ -259,7 +260,7 @@ public final class WriteCommand {
             return count;
         } catch (TimeoutException | ExecutionException notCreated) {
             throw new FailedException("there is no topic '" + topic + "', and the broker has not created it;"
-                    + " create it by 'ottla topics --create --topic " + topic + "'");
+                    + " create it by 'ottla topics create " + topic + "'");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new FailedException("interrupted");

@@ -6,6 +6,7 @@ import io.ottla.tools.command.FailedException;
 import io.ottla.tools.command.Options;
 import io.ottla.tools.command.WrongUseException;
 import io.ottla.tools.decode.ByteText;
+import io.ottla.tools.encode.Doubts;
 import io.ottla.tools.encode.Draft;
 import io.ottla.tools.encode.Drafts;
 import io.ottla.tools.encode.Input;
@@ -13,6 +14,7 @@ import io.ottla.tools.registry.LazyRegistry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -30,23 +32,26 @@ final class Writing {
     private final String topic;
     private final Options options;
     private final Consumer<String> warnings;
+    private final Doubts doubts;
     private final LineForm form;
     private final Placement placement;
     private final Payloads payloads;
     private final List<Header> addedHeaders;
     private final Optional<Draft.Content> givenKey;
+    private Optional<Retention> retention = Optional.empty();
     private boolean hasKeys;
 
     Writing(String topic, Options options, LazyRegistry registry, Consumer<String> warnings) {
         this.topic = topic;
         this.options = options;
         this.warnings = warnings;
-        this.form = new LineForm(options, warnings);
-        this.placement = new Placement(options, warnings);
+        this.doubts = new Doubts(options, warnings);
+        this.form = new LineForm(options, doubts, warnings);
+        this.placement = new Placement(options, doubts, warnings);
         this.addedHeaders =
                 options.all("--header").stream().map(Writing::headerOf).toList();
         this.givenKey = options.value("--key").map(Draft.Text::of);
-        this.payloads = new Payloads(topic, options, registry, warnings);
+        this.payloads = new Payloads(topic, options, registry, doubts, warnings);
     }
 
     private static Header headerOf(String text) {
@@ -57,15 +62,25 @@ final class Writing {
         return new RecordHeader(parts[0], parts[1].getBytes(UTF_8));
     }
 
-    /** Lets the placement of records depend on the keys that the topic has. */
+    /** Lets partitions and checks depend on the records that the topic has. */
     void lookInto(org.apache.kafka.clients.consumer.Consumer<byte[], byte[]> consumer) {
         if (!options.has("--no-lookup")) {
-            placement.lookInto(new TopicKeys(consumer, topic, warnings::accept));
+            TopicKeys existing = new TopicKeys(consumer, topic, warnings::accept);
+            placement.lookInto(existing);
+            payloads.lookInto(existing);
         }
     }
 
-    /** @param settings those of the producer, which may name a partitioner */
+    /** For a topic that does not exist, and that the first record would create. */
+    void checkNewName(Collection<String> existing) {
+        SimilarNames.find(topic, existing)
+                .ifPresent(similar -> doubts.raise("there is no topic '" + topic + "'; did you mean '" + similar
+                        + "'? If not, create the topic by 'ottla topics create " + topic + "'"));
+    }
+
+    /** @param settings those of the producer, which lead to the cluster, and may name a partitioner */
     void respect(Map<String, Object> settings) {
+        retention = Optional.of(new Retention(topic, settings, doubts, warnings));
         if (settings.containsKey("partitioner.class")
                 || Boolean.parseBoolean(
                         String.valueOf(settings.get("partitioner.ignore.keys")).strip())) {
@@ -76,12 +91,15 @@ final class Writing {
     Drafts drafts(InputStream in) {
         return options.has("--whole")
                 ? new WholeInput(in, options.has("--encode"))
-                : new Input(in, form).withPreview(placement::preview);
+                : new Input(in, form).withPreview(placement::preview).withMergedPartitions();
     }
 
     /** Returns the draft's record, and for a tombstone a copy for each further partition that has its key. */
     List<ProducerRecord<byte[], byte[]>> recordsOf(Draft draft, int partitionCount) {
         ProducerRecord<byte[], byte[]> record = recordOf(draft, partitionCount);
+        if (record.timestamp() != null) {
+            retention.ifPresent(ofTopic -> ofTopic.check(System.currentTimeMillis() - record.timestamp()));
+        }
         if (record.value() != null || record.key() == null) {
             return List.of(record);
         }

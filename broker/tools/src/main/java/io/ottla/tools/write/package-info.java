@@ -7,6 +7,7 @@
  * </pre>
  *
  * <p>{@code Placement} reads the topic through {@code TopicKeys}: a sample for the {@code PartitionerChoice}, and all
- * keys for {@code Tombstones}.
+ * keys for {@code Tombstones}. Each step that may store a record wrongly raises one of the {@code Doubts}, which end the
+ * command before that record.
  */
 package io.ottla.tools.write;

@@ -70,11 +70,12 @@ class EncodedInputTest {
     }
 
     @Test
-    void whatWasNotDecodedIsSentAsItIsWithOneWarning() {
+    void whatWasNotDecodedAndFitsNoSchemaNeedsAnOption() {
         String lines = PRINTED.formatted("'keyBase64':'YQ==','value':null", "")
                 + PRINTED.formatted("'key':null,'value':'text'", "").repeat(2);
 
-        assertThat(send("orders", lines)).containsExactly("a null", "null text", "null text");
+        assertThatThrownBy(() -> send("orders", lines)).hasMessageContainingAll("line 2", "orders-value");
+        assertThat(send("orders", lines, "--force")).containsExactly("a null", "null text", "null text");
         assertThat(warnings).singleElement().asString().contains("orders-value");
     }
 
@@ -82,9 +83,10 @@ class EncodedInputTest {
     void theFormReachesTheSchemaAndEachDoubtIsToldOnce() {
         String value = "{'fields':['id','" + WordsFormat.DOUBTFUL + "']}";
 
-        send("orders", value + "\n" + value);
-        send("orders", value, "--json-form=avro");
-        send("orders", PRINTED.formatted("'value':" + value + ",'valueSchemaId':1", ""));
+        assertThatThrownBy(() -> send("orders", value)).hasMessageContaining("may be misread");
+        send("orders", value + "\n" + value, "--force");
+        send("orders", value, "--json-form=avro", "--force");
+        send("orders", PRINTED.formatted("'value':" + value + ",'valueSchemaId':1", ""), "--force");
 
         assertThat(warnings)
                 .map(line -> line.replace("a value may be misread. It is ", ""))

@@ -33,6 +33,7 @@ public final class FakeLogs extends MockConsumer<byte[], byte[]> {
     private final Map<TopicPartition, Long> starts = new HashMap<>();
     private final Map<TopicPartition, Long> ends = new HashMap<>();
     private Runnable beforePoll = () -> {};
+    private Runnable afterEnds = () -> {};
     private int polled;
 
     public FakeLogs(int partitionCount) {
@@ -70,6 +71,10 @@ public final class FakeLogs extends MockConsumer<byte[], byte[]> {
 
     void deleteAtFirstPoll(int partition, long beforeOffset) {
         beforePoll = () -> starts.put(new TopicPartition("t", partition), beforeOffset);
+    }
+
+    void afterNextEnds(Runnable step) {
+        afterEnds = step;
     }
 
     /** All records, partition after partition. */
@@ -117,7 +122,10 @@ public final class FakeLogs extends MockConsumer<byte[], byte[]> {
 
     @Override
     public synchronized Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) {
-        return ends;
+        Map<TopicPartition, Long> present = Map.copyOf(ends);
+        afterEnds.run();
+        afterEnds = () -> {};
+        return present;
     }
 
     @Override

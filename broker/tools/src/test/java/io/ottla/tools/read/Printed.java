@@ -2,6 +2,7 @@ package io.ottla.tools.read;
 
 import io.ottla.terminal.ProgressBar;
 import io.ottla.terminal.Terminal;
+import io.ottla.tools.command.FailedException;
 import io.ottla.tools.command.Options;
 import io.ottla.tools.registry.LazyRegistry;
 import java.io.ByteArrayOutputStream;
@@ -14,8 +15,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
-/** What {@code ottla read t} has put into a pipe. */
-public record Printed(byte[] output, List<String> warnings) {
+/**
+ * What {@code ottla read t} has put into a pipe.
+ *
+ * @param hasFailed true for the exit code 1
+ */
+public record Printed(byte[] output, List<String> warnings, boolean hasFailed) {
     public static Printed by(FakeLogs logs, LazyRegistry registry, String... arguments) {
         return by(logs, registry, Map.of(), arguments);
     }
@@ -27,14 +32,17 @@ public record Printed(byte[] output, List<String> warnings) {
                 Stream.concat(Stream.of("t"), Stream.of(arguments)).toList());
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         List<String> warnings = new ArrayList<>();
-        new Reading(
-                        options,
-                        Selection.of(options, ZonedDateTime.now(ZoneOffset.UTC)),
-                        new Decoder(registry, registry != null, warnings::add),
-                        new Screen(Terminal.NONE),
-                        new Printer(
-                                Channels.newChannel(out), new ProgressBar(System.err, Terminal.NONE), warnings::add))
-                .readToEnds(logs, partitions -> highWatermarks);
-        return new Printed(out.toByteArray(), warnings);
+        Reading reading = new Reading(
+                options,
+                Selection.of(options, ZonedDateTime.now(ZoneOffset.UTC)),
+                new Decoder(registry, registry != null, warnings::add),
+                new Screen(Terminal.NONE),
+                new Printer(Channels.newChannel(out), new ProgressBar(System.err, Terminal.NONE), warnings::add));
+        try {
+            reading.readToEnds(logs, partitions -> highWatermarks);
+            return new Printed(out.toByteArray(), warnings, false);
+        } catch (FailedException failure) {
+            return new Printed(out.toByteArray(), warnings, true);
+        }
     }
 }

@@ -140,14 +140,6 @@ class ReadingTest {
     }
 
     @Test
-    void readingGoesOnAfterRecordsThatWereDeletedMeanwhile() throws IOException {
-        numbers(0, 5).forEach(number -> logs.add(0, START_MS, null, number));
-        logs.deleteAtFirstPoll(0, 3);
-
-        assertThat(lines()).containsExactly("3", "4");
-    }
-
-    @Test
     void aTemplateTakesFieldsAndLeavesOtherBraces() throws IOException {
         logs.add(1, START_MS, "\0\0\1\0", "{\"a\":{\"b\":[1,\"x\"]}}")
                 .headers()

@@ -4,6 +4,7 @@ import static io.ottla.placement.Partitioner.CRC32;
 import static io.ottla.placement.Partitioner.MURMUR2;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.placement.Partitioner;
 import io.ottla.tools.read.FakeLogs;
@@ -154,21 +155,54 @@ class KeyPlacementTest {
     }
 
     @Test
-    void oneKeyInAnotherPartitionProvesNoPartitionerButCausesAWarning() {
-        topic.add(CRC32.partitionOf("a".getBytes(UTF_8), 6), nowMs, "a", "v");
+    void oneKeyInAnotherPartitionStaysThereButShowsNoHashForNewKeys() {
+        topic.add(CRC32.partitionOf("a".getBytes(UTF_8), 6), nowMs, "a", "old");
 
-        assertThat(Written.into(topic, registry, "b\tv", "--keys"))
-                .singleElement()
-                .asString()
-                .contains("1 of 1 sampled keys", "than murmur2", "--partitioner");
+        assertThatThrownBy(() -> Written.into(topic, registry, "a\tnew\nb\tv\n", "--keys"))
+                .hasMessageContainingAll("line 2", "--partitioner");
+        assertThat(compacted(topic).values()).containsExactly("new");
+    }
+
+    @ParameterizedTest
+    @EnumSource(Partitioner.class)
+    void aSmallTableOfAnyClientGetsNoKeyInAWrongPartition(Partitioner partitioner) {
+        for (int keys = 3; keys <= 6; keys++) {
+            FakeLogs table = produce(new FakeLogs(6), partitioner, 6, keys, "old");
+
+            Written.into(table, registry, lines("\tnew"), "--keys");
+
+            assertThat(compacted(table)).isEqualTo(compacted(produce(new FakeLogs(6), partitioner, 6, KEYS, "new")));
+        }
     }
 
     @Test
-    void aUserWhoMayOnlyWriteIsWarned() {
+    void aCopyOfASmallTableKeepsItsHash() {
+        Written.into(
+                topic,
+                registry,
+                Printed.by(produce(new FakeLogs(3), CRC32, 3, 4, "v"), null, "--json")
+                        .output());
+
+        assertThat(compacted(topic)).isEqualTo(compacted(produce(new FakeLogs(6), CRC32, 6, 4, "v")));
+    }
+
+    @Test
+    void aSmallTopicThatHasGrownTakesNewKeys() {
+        produce(topic, MURMUR2, 1, 4, "old");
+
+        Written.into(topic, registry, lines("\tnew"), "--keys");
+
+        assertThat(compacted(topic).values()).hasSize(KEYS).containsOnly("new");
+    }
+
+    @Test
+    void aUserWhoMayOnlyWriteNeedsAnOption() {
         produce(topic, CRC32, 6, KEYS, "v").denyReading();
 
-        assertThat(Written.into(topic, registry, "key1", "--tombstones"))
-                .anyMatch(text -> text.contains("a key keeps its value") && text.contains("lacks the right"));
+        assertThatThrownBy(() -> Written.into(topic, registry, "key1", "--tombstones"))
+                .hasMessageContainingAll("lacks the right", "--no-lookup");
+        assertThatThrownBy(() -> Written.into(topic, registry, "key1\tv", "--keys"))
+                .hasMessageContainingAll("lacks the right", "--partitioner");
         assertThat(Written.into(topic, registry, "key1", "--tombstones", "--no-lookup"))
                 .isEmpty();
     }
@@ -201,22 +235,23 @@ class KeyPlacementTest {
     }
 
     @Test
-    void aFileThatHasAKeysOldValueLastCausesAWarning() {
-        FakeLogs grown = produce(produce(new FakeLogs(3), MURMUR2, 2, KEYS, "old"), MURMUR2, 3, KEYS, "new");
+    void aDumpOfAGrownTopicEndsWithEachKeysNewestValue() {
+        FakeLogs grown = produce(produce(new FakeLogs(3), MURMUR2, 2, 1_000, "old"), MURMUR2, 3, 1_000, "new");
 
-        assertThat(Written.into(topic, registry, dumpOfKcat(grown)))
-                .anyMatch(text -> text.startsWith("a key may end with an old value"));
+        Written.into(topic, registry, dumpOfKcat(grown));
+
+        assertThat(topic.records()).hasSize(2_000);
+        assertThat(compacted(topic).values()).hasSize(1_000).containsOnly("new");
     }
 
     @Test
-    void aCopyIntoATopicOfAnotherClientCausesAWarning() {
+    void aCopyIntoATopicOfAnotherClientReplacesItsValues() {
         byte[] lines = Printed.by(produce(new FakeLogs(6), MURMUR2, 6, KEYS, "new"), null, "--json")
                 .output();
 
-        assertThat(Written.into(produce(topic, CRC32, 6, KEYS, "old"), registry, lines))
-                .singleElement()
-                .asString()
-                .contains("crc32", "--repartition");
+        Written.into(produce(topic, CRC32, 6, KEYS, "old"), registry, lines);
+
+        assertThat(compacted(topic).values()).hasSize(KEYS).containsOnly("new");
     }
 
     @Test
@@ -239,13 +274,16 @@ class KeyPlacementTest {
     }
 
     @Test
-    void editedKeysThatKeepTheirPartitionsCauseAWarning() {
+    void editedKeysGoByTheirHash() {
         byte[] lines = Printed.by(produce(new FakeLogs(6), MURMUR2, 6, KEYS, "v"), null, "--json")
                 .output();
         String edited = new String(lines, UTF_8).replace("\"key\":\"", "\"key\":\"eu-");
 
         assertThat(Written.into(new FakeLogs(6), registry, lines)).isEmpty();
-        assertThat(Written.into(topic, registry, edited))
+        Written.into(topic, registry, edited);
+
+        assertThat(topic.records()).allMatch(record -> record.partition() == MURMUR2.partitionOf(record.key(), 6));
+        assertThat(Written.into(new FakeLogs(6), registry, edited.replaceAll(",\"keyChecksum\":\\d+", "")))
                 .singleElement()
                 .asString()
                 .contains("--repartition");

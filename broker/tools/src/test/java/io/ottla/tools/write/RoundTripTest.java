@@ -77,7 +77,8 @@ class RoundTripTest {
         KEYS("--keys", "--keys", record -> Arrays.asList(Written.textOf(record.key()), Written.textOf(record.value()))),
         JSON("--json", "", RoundTripTest::allFieldsOf),
         NAMED_JSON("--json", "--json", RoundTripTest::allFieldsOf),
-        RAW_JSON("--json --raw", "", RoundTripTest::allFieldsOf),
+        /** The target cannot check the ids of records that were read without their schemas. */
+        RAW_JSON("--json --raw", "--force", RoundTripTest::allFieldsOf),
         LAST_JSON("--json --last 100", "", RoundTripTest::allFieldsOf),
         /** The lines of {@code consume --decode} and of {@code kcat -J} lack the number of partitions. */
         WITHOUT_COUNT("--json", "", RoundTripTest::allFieldsOf);
@@ -187,7 +188,9 @@ class RoundTripTest {
         } catch (FailedException refusal) {
             objections.add(refusal.getMessage());
         }
-        objections.removeIf(text -> text.contains("is not decoded") || text.startsWith("keys go by"));
+        objections.removeIf(text -> text.contains("is not decoded")
+                || text.startsWith("keys go by")
+                || text.contains("without its schema"));
         return objections;
     }
 
@@ -224,13 +227,10 @@ class RoundTripTest {
 
     /** kcat prints binary data as it is, and jq replaces each byte that is not UTF-8. */
     @Test
-    void aLineOfKcatWithReplacedBytesCausesAWarning() {
+    void aLineOfKcatWithReplacedBytesIsRefused() {
         String line = "{\"topic\":\"t\",\"partition\":0,\"offset\":1,\"key\":null,\"payload\":\"a\uFFFD\"}";
 
-        assertThat(Written.into(new FakeLogs(1), registry, line))
-                .singleElement()
-                .asString()
-                .contains("U+FFFD");
+        assertThatThrownBy(() -> Written.into(new FakeLogs(1), registry, line)).hasMessageContaining("U+FFFD");
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Tests that no form of input puts plain bytes into a topic with a schema in silence. */
+/** Tests that no form of input puts plain bytes into a topic with a schema. */
 class SubjectCheckTest {
     private final TestRegistry core = new TestRegistry();
 
@@ -65,38 +65,33 @@ class SubjectCheckTest {
     }
 
     @Test
-    void copiedTextCausesAWarning() {
+    void copiedTextNeedsAnOption() {
         core.register("t-value", "id");
         topic.add(0, 0, null, "text");
+        byte[] lines = Printed.by(topic, null, "--json").output();
 
-        assertThat(Written.into(
-                        topic, registry, Printed.by(topic, null, "--json").output()))
-                .singleElement()
-                .asString()
-                .contains("'t-value'");
+        assertThatThrownBy(() -> Written.into(topic, registry, lines)).hasMessageContainingAll("'t-value'", "--force");
+        assertThat(Written.into(topic, registry, lines, "--force")).hasSize(1);
     }
 
     @Test
-    void aNamedRegistryThatFailsCausesAWarning() {
+    void aNamedRegistryThatFailsStopsTheFirstTextOfATopic() {
         server.require("Basic other");
 
-        assertThat(Written.into(topic, registry, "a\tb", "--keys"))
-                .singleElement()
-                .asString()
-                .contains("needs a login");
+        assertThatThrownBy(() -> Written.into(topic, registry, "a\tb", "--keys"))
+                .hasMessageContaining("needs a login");
+        topic.add(0, 0, "plain", "plain");
+        assertThat(Written.into(topic, registry, "a\tb", "--keys")).isEmpty();
     }
 
     @Test
-    void aRegistryOnTheBrokersHostThatNeedsALoginCausesAWarning() {
+    void aRegistryOnTheBrokersHostThatNeedsALoginCountsToo() {
         String host = "127.0.81.2";
         try (FakeRegistry usual = onDefaultPortOf(host)) {
             usual.require("Basic other");
             var unnamed = new LazyRegistry(Optional.empty(), Map.of("bootstrap.servers", host + ":9092"));
 
-            assertThat(Written.into(topic, unnamed, "text"))
-                    .singleElement()
-                    .asString()
-                    .contains("needs a login");
+            assertThatThrownBy(() -> Written.into(topic, unnamed, "text")).hasMessageContaining("needs a login");
         }
     }
 }

@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.InvalidRecordException;
@@ -26,6 +27,7 @@ import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,6 +101,25 @@ class WritingTest {
     }
 
     @Test
+    @Tag("full")
+    void theLinesOfKcatAreSentWhileItWaitsForMore() {
+        byte[] line = "{'topic':'t','partition':0,'offset':0,'key':'a','payload':'v'}\n"
+                .replace('\'', '"')
+                .getBytes(UTF_8);
+        InputStream following = new ByteArrayInputStream(line) {
+            @Override
+            public synchronized int read(byte[] into, int at, int length) {
+                while (available() == 0 && producer.history().isEmpty()) {
+                    LockSupport.parkNanos(10_000_000);
+                }
+                return super.read(into, at, length);
+            }
+        };
+
+        assertThat(write(following)).containsExactly("a=v");
+    }
+
+    @Test
     void theOptionsChooseWhatALineIs() {
         assertThat(write("a\nb\n", "--tombstones")).containsExactly("a=null", "b=null");
         assertThat(write("a\r\n\0", "--whole", "--key", "k")).containsExactly("k=a\r\n\0");
@@ -163,9 +184,11 @@ class WritingTest {
     }
 
     @Test
-    void timestampsInSecondsGetOneWarning() {
-        write("{'value':'a','timestamp':1799042193}\n".repeat(2), "--json");
+    void timestampsInSecondsNeedAnOption() {
+        String lines = "{'value':'a','timestamp':1799042193}\n".repeat(2);
 
+        assertThatThrownBy(() -> write(lines, "--json")).hasMessageContainingAll("10 digits", "(records written: 0)");
+        assertThat(write(lines, "--json", "--force")).hasSize(2);
         assertThat(warnings).singleElement().asString().contains("10 digits");
     }
 
@@ -178,8 +201,8 @@ class WritingTest {
         assertThat(write("a\n", "--plain")).containsExactly("null=a");
         assertThat(write("a\n", "--tombstones")).containsExactly("a=null");
         assertThat(warnings).isEmpty();
-        assertThat(write("{'value':'a'}\n{'value':'b'}\n", "--json")).hasSize(2);
-        assertThat(warnings).singleElement().asString().contains("--encode");
+        assertThatThrownBy(() -> write("{'value':{'id':1}}\n", "--json"))
+                .hasMessageContainingAll("--encode", "(records written: 0)");
     }
 
     @Test
@@ -286,14 +309,15 @@ class WritingTest {
     }
 
     @Test
-    void aSchemaThatTheTargetLacksGetsOneWarning() {
+    void aSchemaThatTheTargetLacksNeedsAnOption() {
         String line = READ.formatted(
                 0,
                 "'value':1,'valueSchemaId':9,'valueOriginal':{'base64':'AAAAAAk=','checksum':" + Decoded.checksumOf("1")
                         + "}");
 
-        assertThat(write(line + line)).containsExactly("null=\0\0\0\0\t", "null=\0\0\0\0\t");
-        assertThat(warnings).singleElement().asString().contains("With --encode");
+        assertThatThrownBy(() -> write(line)).hasMessageEndingWith("(records written: 0)");
+        assertThat(write(line + line, "--force")).containsExactly("null=\0\0\0\0\t", "null=\0\0\0\0\t");
+        assertThat(warnings).singleElement().asString().contains("id 9");
     }
 
     @Test
@@ -304,6 +328,8 @@ class WritingTest {
                         + "'key':null,'value':'17','headers':[]}"))
                 .containsExactly("null=17");
         assertThat(producer.history().getFirst().partition()).isOne();
+        assertThatThrownBy(() -> write(start + "'transactionOf':5,'key':null,'value':'17','headers':[]}"))
+                .hasMessageContainingAll("aborted", "--force");
     }
 
     @Test
