@@ -50,6 +50,7 @@ public final class ConfigDescriptions {
         // "ottla users" reads this key, to tell if a removed user's connections end.
         boolean sensitive = sensitive(key)
                 && !name.endsWith(OttlaConfigKeys.SCRAM_DISCONNECT)
+                && !name.equals(OttlaConfigKeys.RETENTION_FROM_ARRIVAL)
                 && !name.equals(RackRanges.KEY)
                 && !ShareGroupDefaults.has(name);
         List<ConfigDescription.Synonym> synonyms = broker.synonyms(name, sensitive).stream()

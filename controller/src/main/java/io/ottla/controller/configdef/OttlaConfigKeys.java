@@ -9,6 +9,9 @@ public final class OttlaConfigKeys {
     /** A key of brokers, which may have a listener's prefix. */
     public static final String SCRAM_DISCONNECT = "ottla.scram.disconnect.enable";
 
+    /** A key of brokers. {@code ottla write} reads it, to tell if old records would expire at once. */
+    public static final String RETENTION_FROM_ARRIVAL = "ottla.retention.from.arrival.enable";
+
     /** Of a topic, a long: how long consumers have to wait for a record after it was appended. */
     public static final String DELIVERY_DELAY_MS = "ottla.delivery.delay.ms";
 
