@@ -235,6 +235,21 @@ class RecordEdgesTest {
     }
 
     @Test
+    void oldRecordsPassIfTheBrokerCountsFromTheirArrival() throws Exception {
+        var settings = TargetSettings.in(Files.createDirectory(shell.folder().resolve("safe")))
+                .with("ottla.defaults", "ottla");
+        try (Target safe = TargetKind.OTTLA.create(settings)) {
+            safe.start();
+
+            ToolResult copy = shell.succeeds("echo '{\"value\":\"a\",\"timestamp\":1700000000000}'"
+                    + " | ottla write old --json --schema-registry " + registry + " --bootstrap-server "
+                    + safe.bootstrap());
+
+            assertThat(copy.errors()).doesNotContain("retention");
+        }
+    }
+
+    @Test
     @EnabledOnOs(OS.LINUX)
     void plainLinesIntoWriteEndBeforeAKey() throws Exception {
         create("keyed", 1, Map.of());
