@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Reads where a topic has its keys, with limited work, before a message is sent by its key. Made for one request. */
@@ -48,15 +49,19 @@ final class KeyLookup {
         return bytes;
     }
 
-    /** Returns the partitioner that the topic's newest or else its oldest keys prove, or else that of Java's producer. */
-    Partitioner partitioner() {
+    /**
+     * Returns the key's partition by the hash that the topic's newest or else its oldest keys prove. In a smaller table,
+     * a key that exists stays where it is.
+     */
+    int partitionOf(byte[] key) {
+        int count = topic.partitions().size();
         KeySample sample = new KeySample();
         try {
             List<Log> logs = logs().stream().limit(SAMPLED_PARTITIONS_MAX).toList();
             for (Log log : logs) {
                 addKeys(log, Math.max(log.start(), log.end() - SAMPLED_OFFSETS_MAX), sample);
             }
-            if (!sample.bestFit(topic.partitions().size()).isProven()) {
+            if (!sample.bestFit(count).isProven()) {
                 for (Log log : logs) {
                     addKeys(log, log.start(), sample);
                 }
@@ -64,11 +69,16 @@ final class KeyLookup {
         } catch (IOException | Refusal unreadable) {
             doubts.accept("The key went by " + Partitioner.MURMUR2.title()
                     + ", although the topic's own keys cannot be read.");
-            return Partitioner.MURMUR2;
+            return Partitioner.MURMUR2.partitionOf(key, count);
         }
-        KeySample.Fit fit = sample.bestFit(topic.partitions().size());
-        fit.remark().ifPresent(remark -> doubts.accept("Note: " + remark + "."));
-        return fit.partitioner();
+        Optional<Integer> known = sample.partitionOf(key);
+        if (known.isPresent() && !sample.bestFit(count).isProven()) {
+            return known.get();
+        }
+        Partitioner likely =
+                sample.likelyPartitioner(count, Partitioner.MURMUR2).orElse(Partitioner.MURMUR2);
+        sample.fitOf(likely, count).remark().ifPresent(remark -> doubts.accept("Note: " + remark + "."));
+        return likely.partitionOf(key, count);
     }
 
     private void addKeys(Log log, long from, KeySample sample) throws IOException, Refusal {

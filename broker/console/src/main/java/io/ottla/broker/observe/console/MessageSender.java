@@ -233,15 +233,16 @@ final class MessageSender {
                     .toArray();
             return writable.length == 0 ? 0 : writable[(int) (nowMs % writable.length)];
         }
-        return partitions == 1 ? 0 : partitioner(topic).partitionOf(KeyLookup.bytesOf(message.key()), partitions);
+        return partitions == 1 ? 0 : partitionOfKey(topic, KeyLookup.bytesOf(message.key()));
     }
 
-    private Partitioner partitioner(MetadataResponse.MetadataResponseTopic topic) throws Refusal {
+    private int partitionOfKey(MetadataResponse.MetadataResponseTopic topic, byte[] key) throws Refusal {
         if (!query.has("partitioner")) {
-            return new KeyLookup(client, topic, doubts::add).partitioner();
+            return new KeyLookup(client, topic, doubts::add).partitionOf(key);
         }
         return Partitioner.named(query.text("partitioner"))
-                .orElseThrow(() -> Refusal.wrong("\"partitioner\" must be murmur2, crc32 or fnv1a"));
+                .orElseThrow(() -> Refusal.wrong("\"partitioner\" must be murmur2, crc32 or fnv1a"))
+                .partitionOf(key, topic.partitions().size());
     }
 
     private static int leader(MetadataResponse.MetadataResponseTopic topic, int partition) throws Refusal {

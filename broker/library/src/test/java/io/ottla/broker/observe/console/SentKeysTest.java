@@ -68,6 +68,14 @@ class SentKeysTest {
     }
 
     @Test
+    void aKeyOfASmallTableStaysInItsPartition() throws Exception {
+        user.createTopic("small", PARTITIONS);
+        send("small", "key=a&partitioner=crc32", "old");
+
+        assertAnswer(send("small", "key=a", "new"), 200, "'partition':3");
+    }
+
+    @Test
     void aTombstoneReachesEachPartitionWithItsKey() throws Exception {
         user.createTopic("spread", PARTITIONS);
         long home = Partitioner.MURMUR2.partitionOf("a".getBytes(UTF_8), PARTITIONS);
