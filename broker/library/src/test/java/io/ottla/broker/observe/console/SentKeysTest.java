@@ -69,10 +69,10 @@ class SentKeysTest {
 
     @Test
     void aKeyOfASmallTableStaysInItsPartition() throws Exception {
-        user.createTopic("small", PARTITIONS);
-        send("small", "key=a&partitioner=crc32", "old");
+        user.createTopic("table", PARTITIONS);
+        send("table", "key=a&partitioner=crc32", "old");
 
-        assertAnswer(send("small", "key=a", "new"), 200, "'partition':3");
+        assertAnswer(send("table", "key=a", "new"), 200, "'partition':3");
     }
 
     @Test
