@@ -43,6 +43,9 @@ public final class TargetWriter {
     /** The defaults for topics of each broker. Null until a topic needs them. */
     private List<Map<String, String>> defaultsHere;
 
+    /** The replicas that a new topic gets here. 0 until the controller has told them. */
+    private int defaultReplicas;
+
     /** A topic that the controller has agreed to create. */
     public record Plan(Topics.NewTopic topic, RestoreTopic.Origin origin, List<Adjustment> adjustments) {}
 
@@ -81,7 +84,7 @@ public final class TargetWriter {
         List<Adjustment> adjustments = new ArrayList<>();
         Map<String, String> settings = settingsOf(topic, adjustments);
         boolean needsTiering = topic.required().keySet().stream().anyMatch(TargetWriter::isOfTiering);
-        int replicas = topic.replicas();
+        int replicas = Math.max(topic.replicas(), defaultReplicas(topic));
         while (true) {
             var asked = new Topics.NewTopic(topic.name(), topic.partitions(), replicas, settings);
             Reply<CreatableTopicResult> reply = send(asked, topic.origin(), true);
@@ -101,6 +104,16 @@ public final class TargetWriter {
                 return accepted(reply).map(any -> new Plan(planned, topic.origin(), adjustments));
             }
         }
+    }
+
+    /** A copy gets at least the replicas of any new topic, as when it comes from a single node to a cluster. */
+    private int defaultReplicas(CarriedTopic topic) throws IOException {
+        if (defaultReplicas == 0) {
+            var reply = send(new Topics.NewTopic(topic.name(), 1, -1, Map.of()), topic.origin(), true);
+            // A default that exceeds the brokers leaves the topic its own number.
+            defaultReplicas = reply.isOk() ? reply.value().replicationFactor() : 0;
+        }
+        return defaultReplicas;
     }
 
     /** Returns the topic's id. Empty if the topic exists, as after an attempt whose answer was lost. */

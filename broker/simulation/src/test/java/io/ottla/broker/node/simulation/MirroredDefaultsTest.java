@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.ConfigResource;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +27,28 @@ class MirroredDefaultsTest {
 
             source.operator().configure(ConfigResource.broker(2), "log.retention.ms", "500000000");
             sites.until("the mirror follows", () -> retentionOfMirror(sites).equals("500000000"));
+        }
+    }
+
+    @Test
+    void aMirrorOfASoleReplicaGetsTheReplicasOfANewTopic() {
+        try (var sites = new SimulatedSites(new SplittableRandom(1), Set.of())) {
+            sites.source.found();
+            sites.source.clients().stopWriting();
+            sites.source.operator().createTopic("sole", 1, 1, Map.of());
+            sites.source.run(500);
+
+            sites.startMirror();
+            sites.source.run(1_000);
+
+            assertThat(sites.mirror
+                            .metadata()
+                            .image()
+                            .topics()
+                            .partition("sole", 0)
+                            .replicas()
+                            .size())
+                    .isEqualTo(3);
         }
     }
 

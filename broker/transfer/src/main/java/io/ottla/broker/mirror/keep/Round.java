@@ -43,6 +43,7 @@ final class Round {
     final Set<String> activeGroups = new TreeSet<>();
     final Map<String, Long> leftRecords = new TreeMap<>();
     final Findings findings;
+    private final TargetWriter writer;
     private final Set<String> problems = new LinkedHashSet<>();
     private final Map<String, MetadataResponse.MetadataResponseTopic> atSource = new TreeMap<>();
 
@@ -62,6 +63,7 @@ final class Round {
         this.choice = MirrorChoice.of(sourceName, view.image().configs().ofCluster());
         this.view = view;
         this.own = own;
+        this.writer = new TargetWriter(own, SourceCluster.TIMEOUT_MS);
         this.source = source;
         this.metadata = metadata;
         this.mirrors = mirrorsOf(sourceName, view);
@@ -87,7 +89,7 @@ final class Round {
     }
 
     TargetWriter writer() {
-        return new TargetWriter(own, SourceCluster.TIMEOUT_MS);
+        return writer;
     }
 
     TopicImage topic(String name) {

@@ -55,7 +55,8 @@ class TopicCopiesTest {
             return new CreateTopicsResponse().topics(List.of(refusal));
         });
 
-        assertThat(requests).isEqualTo(5);
+        // One request asks for the default number of replicas, and one tries the topic.
+        assertThat(requests).isEqualTo(2 * 5);
     }
 
     private static Round addMissing(int count, BrokerCalls own) throws IOException {
