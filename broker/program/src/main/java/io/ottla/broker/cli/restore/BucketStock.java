@@ -2,6 +2,7 @@ package io.ottla.broker.cli.restore;
 
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.broker.transfer.stock.NeededTopics;
 import io.ottla.broker.transfer.stock.ReadingGroup;
 import io.ottla.broker.transfer.stock.TargetStock;
@@ -10,6 +11,7 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.remote.SavedOffset;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +25,7 @@ import java.util.stream.Collectors;
  * @param ids of all topics in the bucket
  */
 record BucketStock(List<StoredTopic> chosen, Map<String, Uuid> ids, Map<SavedOffset.Group, List<SavedOffset>> offsets) {
-    TargetStock take(BrokerCalls brokers) throws IOException {
+    TargetStock take(BrokerCalls brokers, long nowMs) throws IOException {
         TargetStock stock = new TargetStock(brokers);
         Map<String, Uuid> tiered = new TreeMap<>();
         chosen.stream().filter(StoredTopic::isTiered).forEach(topic -> tiered.put(topic.name(), topic.id()));
@@ -42,7 +44,20 @@ record BucketStock(List<StoredTopic> chosen, Map<String, Uuid> ids, Map<SavedOff
         stock.checkRights(List.of(), tiered.keySet(), List.of());
         stock.checkGroups(groups, stock::has);
         addNeeded(stock, tiered.keySet(), readers);
+        chosen.stream()
+                .filter(topic -> topic.lastDueMs() > nowMs && !stock.has(topic.name()))
+                .forEach(topic -> stock.add(dueEarly(topic), true));
         return stock;
+    }
+
+    /** A broker holds back only the records on its own disk. */
+    private static Gap dueEarly(StoredTopic topic) {
+        return Gap.Kind.DELAYED.gap(
+                topic.name(),
+                List.of(topic.name()),
+                "the delayed records of " + topic.name() + " would be due at once",
+                "Restore such a topic from a backup, or once its records are due: at "
+                        + Instant.ofEpochMilli(topic.lastDueMs()) + ".");
     }
 
     /** Even an empty {@code _schemas} is needed: its era keeps the registry from giving the old ids again. */
@@ -62,8 +77,12 @@ record BucketStock(List<StoredTopic> chosen, Map<String, Uuid> ids, Map<SavedOff
                         createsSome && need.topic().equals(SchemaTopic.NAME) && stock.mayHaveRegistry());
             } else if (!stock.has(need.topic())) {
                 stock.add(
-                        need.gap("comes back empty", "Only a backup or a mirror has the records of such a topic."),
-                        false);
+                        need.gap(
+                                "comes back empty",
+                                "Only a backup or a mirror has the records of such a topic. Restore it from there first."),
+                        createsSome
+                                && NeededTopics.holdsState(need.topic())
+                                && !need.topic().equals(SchemaTopic.NAME));
             }
         }
     }

@@ -79,8 +79,8 @@ public final class Restore {
         boolean areAllPlanned = report.problems().isEmpty();
         List<StoredTopic> topics = chosen.stream().map(Chosen::topic).toList();
         List<SavedOffset> offsets = topics.stream().anyMatch(StoredTopic::isTiered) ? savedOffsets() : List.of();
-        TargetStock stock = target.patiently(
-                () -> new BucketStock(topics, choice.firstIds(), byGroup(offsets.stream())).take(target.calls()));
+        TargetStock stock = target.patiently(() -> new BucketStock(topics, choice.firstIds(), byGroup(offsets.stream()))
+                .take(target.calls(), target.nowMs()));
         if (stock.needsSchemas(order.accepted()) && !usesSchemas(topics)) {
             stock.doWithoutSchemas();
         }

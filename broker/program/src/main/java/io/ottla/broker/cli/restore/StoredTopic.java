@@ -2,8 +2,10 @@ package io.ottla.broker.cli.restore;
 
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.transfer.stock.SchemaSigns;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.RestoreTopic;
+import io.ottla.storage.Moment;
 import io.ottla.storage.object.ArchivedObjectException;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.Era;
@@ -70,6 +72,16 @@ record StoredTopic(String name, Uuid id, Optional<SavedTopic> saved, List<Stored
                 .mapToLong(RemoteSegment::uploadedMs)
                 .max()
                 .orElse(-1);
+    }
+
+    /** The time at which the last record of a delayed topic is due; -1 if there is no such record. */
+    long lastDueMs() {
+        long delayMs = saved.map(topic -> topic.configs().get(OttlaConfigKeys.DELIVERY_DELAY_MS))
+                .map(text -> Long.parseLong(text.strip()))
+                .orElse(0L);
+        long newestMs =
+                partitions.stream().mapToLong(StoredPartition::newestMs).max().orElse(-1);
+        return delayMs > 0 && newestMs >= 0 ? Moment.later(newestMs, delayMs) : -1;
     }
 
     int partitionCount() {
