@@ -48,6 +48,8 @@ class DelayedBackupTest extends TwoBackupSites {
         fresh.succeed("restore", "--topic", "orders");
 
         old.succeed("create", "--accept", "delayed,quotas,group-settings");
-        assertThat(fresh.succeed("restore", "--topic", RETRIES)).contains("2 delayed records", "with 0 offsets");
+        assertThat(fresh.fail("restore", "--topic", RETRIES)).contains("2 delayed records");
+        assertThat(fresh.succeed("restore", "--topic", RETRIES, "--accept", "delayed"))
+                .contains("with 0 offsets");
     }
 }

@@ -201,7 +201,8 @@ class DisturbedBackupTest {
         assertThat(backup.fail("restore")).contains("--accept-incomplete", "--to-datetime " + firstTime);
 
         backup.succeed("restore", "--topic", "orders=copy");
-        backup.succeed("restore", "--accept-incomplete");
+        // The point has the denial, which was lifted since.
+        backup.succeed("restore", "--accept-incomplete", "--accept", "acls:late");
         assertThat(backup.read("orders")).containsExactly("0=a", "1=b");
     }
 

@@ -47,7 +47,9 @@ class StoredBackupHistoryTest {
 
     @Test
     void aRestoreNamesTheGapsOfThePoint() throws Exception {
-        assertThat(backup.succeed("restore")).contains("[topic:_schemas]", "[user:alice]", "[tombstones]");
+        assertThat(backup.fail("restore")).contains("--accept tombstones");
+        assertThat(backup.succeed("restore", "--accept", "tombstones"))
+                .contains("[topic:_schemas]", "[user:alice]", "[tombstones]");
 
         assertThat(backup.site.read("orders", "billing")).containsExactly("1=unread");
         assertThat(backup.read("keys").getLast()).endsWith("=late");

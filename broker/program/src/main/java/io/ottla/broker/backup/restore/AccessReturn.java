@@ -10,10 +10,10 @@ import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.provision.plan.AclWords;
+import io.ottla.broker.transfer.stock.Exposure;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.AclBook;
 import io.ottla.controller.access.Hosts;
-import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.image.ClientQuotaKey;
 import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
@@ -124,8 +124,7 @@ record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
             return Stream.of(acl);
         }
         return wish.topics().keySet().stream()
-                .filter(name -> acl.resourceType() == ResourceKind.TOPIC.code()
-                        && matches(acl, wish.topics().get(name)))
+                .filter(name -> Exposure.holdsFor(acl, wish.topics().get(name)))
                 .map(name -> new Acl(
                         acl.resourceType(),
                         name,
@@ -134,12 +133,6 @@ record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
                         acl.host(),
                         acl.operation(),
                         acl.permissionType()));
-    }
-
-    private static boolean matches(Acl acl, String topic) {
-        return acl.patternType() == Acl.PREFIXED
-                ? topic.startsWith(acl.resourceName())
-                : List.of(topic, Acl.WILDCARD).contains(acl.resourceName());
     }
 
     private void add(List<Quotas.Change> quotas, boolean validateOnly) throws IOException {

@@ -4,14 +4,20 @@ import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.SavedGroup;
 import io.ottla.broker.backup.format.SavedStock;
 import io.ottla.broker.backup.format.SavedTopic;
+import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.LastingException;
+import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.security.acl.StandingField;
+import io.ottla.broker.transfer.stock.Exposure;
 import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.broker.transfer.stock.GapLines;
 import io.ottla.broker.transfer.stock.NeededTopics;
 import io.ottla.broker.transfer.stock.ReadingGroup;
 import io.ottla.broker.transfer.stock.TargetStock;
+import io.ottla.controller.access.Acl;
+import io.ottla.controller.access.Standing;
 import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;
@@ -68,8 +74,26 @@ record RestoreStock(BrokerCalls brokers, Wish wish, Point point, Map<String, Sav
         boolean mayRefuse = saved().isTaken() && begun.size() < chosen.size();
         addSavedGaps(stock, unrenamed, mayRefuse);
         addUnchosen(stock, unrenamed, mayRefuse);
+        addExposed(stock, begun);
         stock.checkUsers(saved().users());
         return stock;
+    }
+
+    /** Only the built-in authorizer tells what a topic without ACLs allows. */
+    private void addExposed(TargetStock stock, List<Target> begun) throws IOException {
+        List<Acl> savedAcls = point.access().acls().orElse(List.of());
+        if (savedAcls.isEmpty() || wish.has(Wish.Option.ACLS)) {
+            return;
+        }
+        boolean allowsWithoutAcl = StandingField.in(Nodes.ownFields(brokers, List.of(StandingField.question())))
+                .filter(Standing::allowWithoutAcl)
+                .isPresent();
+        var exposure = new Exposure(savedAcls, Acls.all(brokers).value(), allowsWithoutAcl);
+        Map<String, SavedTopic> fresh = new TreeMap<>(chosen);
+        begun.forEach(topic -> fresh.remove(topic.name()));
+        fresh.forEach((name, saved) -> exposure.of(saved.name(), name)
+                .ifPresent(
+                        sentence -> stock.add(Gap.Kind.ACLS.gap(name, List.of(name), sentence, "Add --acls."), true)));
     }
 
     private TargetStock.Group changesOf(SavedGroup group, Set<String> unrenamed) {
@@ -95,7 +119,9 @@ record RestoreStock(BrokerCalls brokers, Wish wish, Point point, Map<String, Sav
                             saved().neededIds().getOrDefault(gap.subject(), Uuid.ZERO),
                             mayRefuse);
                 }
-            } else if (gap.is(Gap.Kind.HIDDEN_GROUPS) || gap.is(Gap.Kind.HIDDEN_CHANGELOGS)) {
+            } else if (gap.is(Gap.Kind.HIDDEN_GROUPS)
+                    || gap.is(Gap.Kind.UNLISTED_GROUPS)
+                    || gap.is(Gap.Kind.HIDDEN_CHANGELOGS)) {
                 if (gap.concerns(unrenamed)) {
                     stock.add(
                             gap.advising("Choose a point without this gap. Or accept it,"
@@ -103,9 +129,15 @@ record RestoreStock(BrokerCalls brokers, Wish wish, Point point, Map<String, Sav
                             mayRefuse);
                 }
             } else if (!gap.is(Gap.Kind.PASSWORDS) && (isWhole() || gap.concerns(restored))) {
-                stock.add(gap.advising(""), false);
+                stock.add(gap.advising(""), mayRefuse && falsifiesRecords(gap) && gap.concerns(restored));
             }
         }
+    }
+
+    /** True if applications would miss records, get deleted ones, or read records by another schema. */
+    private boolean falsifiesRecords(Gap gap) {
+        boolean isIncomplete = gap.is(Gap.Kind.TOMBSTONES) || gap.is(Gap.Kind.DELAYED);
+        return gap.is(Gap.Kind.HIDDEN_SCHEMAS) || (isIncomplete && !wish.has(Wish.Option.ACCEPT_INCOMPLETE));
     }
 
     private void addUnchosen(TargetStock stock, Set<String> unrenamed, boolean mayRefuse) throws IOException {

@@ -9,6 +9,7 @@ import io.ottla.broker.backup.restore.Wish;
 import io.ottla.broker.backup.save.Backup;
 import io.ottla.broker.backup.save.Selection;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.transfer.stock.Gap;
 import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
@@ -167,7 +168,8 @@ class BackupSimulationTest {
                                     ? point.outline().timeMs()
                                     : point.outline().endMs()),
                     Set.of(),
-                    Set.of()));
+                    // The model knows the keys that may return after a slow run.
+                    Set.of(Gap.Kind.TOMBSTONES.id())));
             untilSuccess("the point " + point.outline().timeMs() + " is restored", restore, restore);
             for (SavedTopic topic : whole) {
                 Uuid topicId = cluster.metadata()

@@ -4,6 +4,8 @@ import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.transfer.stock.Exposure;
+import io.ottla.broker.transfer.stock.HiddenNames;
 import io.ottla.controller.access.AccessKeys;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Hosts;
@@ -34,6 +36,28 @@ final class AclCopies {
 
     static boolean areChosen(Round round) {
         return round.choice.acls() && round.choice.topics().isPresent();
+    }
+
+    /**
+     * Returns the topics whose mirrors would gain readers without the source's ACLs, and notes a problem for each. A
+     * plug-in here may have its own rules, so only the built-in authorizer is checked.
+     */
+    static Set<String> findExposed(Round round, Collection<String> topics) throws IOException {
+        var policy = AccessKeys.standardPolicy(round.view.brokerConfigs().given());
+        Set<String> exposed = new TreeSet<>();
+        if (policy.isEmpty() || topics.isEmpty()) {
+            return exposed;
+        }
+        Reply<List<Acl>> there = HiddenNames.aclsOf(round.source);
+        var exposure =
+                new Exposure(there.value(), all(round.own, "here"), policy.get().allowWithoutAcl());
+        for (String name : topics) {
+            exposure.of(name, name).ifPresent(sentence -> {
+                exposed.add(name);
+                round.problem(sentence + ". Create such ACLs here, or add --acls to 'ottla mirror start'");
+            });
+        }
+        return exposed;
     }
 
     /** Returns false after an error, which it notes as a problem. */

@@ -55,6 +55,12 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view, lon
             List<String> warnings = new ArrayList<>();
             if (wish.acls()) {
                 warnings.addAll(AclCopies.checkHosts(round, acls));
+            } else {
+                AclCopies.findExposed(
+                        round,
+                        topics.keySet().stream()
+                                .filter(name -> round.topic(name) == null)
+                                .toList());
             }
             List<String> problems = round.problems();
             if (problems.isEmpty()) {

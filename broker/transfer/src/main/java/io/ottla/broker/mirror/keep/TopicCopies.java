@@ -49,6 +49,9 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
             }
         }
         round.unsettledTopics.addAll(missing.keySet());
+        if (!round.choice.acls()) {
+            missing.keySet().removeAll(AclCopies.findExposed(round, missing.keySet()));
+        }
         if (!missing.isEmpty() && copyAclsOf(missing.keySet())) {
             createAll(missing);
         }

@@ -1,0 +1,97 @@
+package io.ottla.broker.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.testkit.Await;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that a copy without its ACLs gets no readers that the original's ACLs keep out. */
+@Tag("full")
+@Timeout(120)
+class ExposedCopiesTest {
+    private static final String AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+    private static final Map<String, String> CLOSED =
+            Map.of("authorizer.class.name", AUTHORIZER, "super.users", "User:ANONYMOUS");
+    private static final Map<String, String> OPEN_WITHOUT_ACL = Map.of(
+            "authorizer.class.name",
+            AUTHORIZER,
+            "super.users",
+            "User:ANONYMOUS",
+            "allow.everyone.if.no.acl.found",
+            "true");
+
+    @TempDir
+    Path folder;
+
+    private static void add(MirrorSites.Site site, AclPermissionType permission, String user, String topic)
+            throws Exception {
+        var acl = new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
+                new AccessControlEntry(user, "*", AclOperation.READ, permission));
+        site.admin.createAcls(List.of(acl)).all().get();
+        Await.until(() ->
+                site.admin.describeAcls(AclBindingFilter.ANY).values().get().contains(acl));
+    }
+
+    @Test
+    void aRestoreUnderAnotherNameEscapesNoDenial() throws Exception {
+        try (var backup = new BackupSite(folder, CLOSED)) {
+            backup.site.create("salaries", Map.of());
+            add(backup.site, AclPermissionType.ALLOW, "User:*", "*");
+            add(backup.site, AclPermissionType.DENY, "User:eve", "salaries");
+            backup.succeed("create");
+
+            assertThat(backup.fail("restore", "--topic", "salaries=before"))
+                    .contains("User:eve", "--accept acls:before");
+
+            backup.succeed("restore", "--topic", "salaries=before", "--acls");
+            backup.delete("salaries");
+            backup.succeed("restore", "--topic", "salaries");
+        }
+    }
+
+    @Test
+    void aRestoreLeavesNoGuardedTopicOpenToAll() throws Exception {
+        try (var backup = new BackupSite(folder, OPEN_WITHOUT_ACL)) {
+            backup.site.create("salaries", Map.of());
+            backup.site.create("menu", Map.of());
+            add(backup.site, AclPermissionType.ALLOW, "User:payroll", "salaries");
+            backup.succeed("create");
+
+            assertThat(backup.fail("restore", "--topic", "salaries=before")).contains("open to all users");
+
+            backup.succeed("restore", "--topic", "menu=old-menu");
+            backup.succeed("restore", "--topic", "salaries=before", "--accept", "acls:before");
+        }
+    }
+
+    @Test
+    void aMirrorThatWouldBeOpenToAllWaitsForItsAcls() throws Exception {
+        try (var sites = new MirrorSites(CLOSED, Map.of(), OPEN_WITHOUT_ACL)) {
+            sites.succeed("start", "old", "--topics", "salaries");
+            add(sites.source, AclPermissionType.ALLOW, "User:payroll", "salaries");
+            sites.source.create("salaries", Map.of());
+
+            Await.until(() -> sites.succeed("status").matches("(?s).*(open to all users|copying).*"));
+            assertThat(sites.mirror.admin.listTopics().names().get()).isEmpty();
+            assertThat(sites.run("start", "old", "--topics", "salaries").err())
+                    .contains("nothing was changed", "open to all users", "--acls");
+
+            sites.succeed("start", "old", "--topics", "salaries", "--acls");
+        }
+    }
+}
