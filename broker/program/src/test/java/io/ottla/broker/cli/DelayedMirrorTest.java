@@ -75,6 +75,35 @@ class DelayedMirrorTest {
     }
 
     @Test
+    void aTopicThatGetsItsDelayLaterFollows() throws Exception {
+        sites.source.create("plain", Map.of());
+        sites.succeed("start", "old", "--topics", "retries|plain");
+        sites.source.configure("plain", DELAY, "86400000");
+        Await.until(() -> sites.source.config("plain", DELAY).equals("86400000"));
+        sites.source.send("plain", "a");
+
+        sites.succeed("promote", "old", "--quiet-seconds", "0");
+
+        assertThat(sites.mirror.end("plain")).isZero();
+        assertThat(sites.mirror.send("plain", "b")).isOne();
+    }
+
+    @Test
+    void aReversalComparesRecordsThatAreNotYetDue() throws Exception {
+        try (var both = MirrorSites.bothWays(Map.of())) {
+            both.source.create(RETRIES, Map.of(DELAY, "86400000"));
+            both.source.send(RETRIES, "a", "b");
+            both.succeed("start", "old", "--topics", RETRIES);
+            both.succeed("promote", "old", "--quiet-seconds", "0");
+
+            CommandRun run = MirrorSites.runAt(both.source, "reverse", "new", "--topics", RETRIES);
+
+            assertThat(run.out()).contains("lacks none");
+            assertThat(run.exitCode()).as(run.toString()).isZero();
+        }
+    }
+
+    @Test
     void aStartNeedsTheRightToWaitingRecords() throws Exception {
         takeRightAway();
 
@@ -90,7 +119,9 @@ class DelayedMirrorTest {
 
         Await.until(() -> sites.succeed("status").contains("not yet due"));
         Await.until(() -> sites.succeed("status", "--json").matches("(?s).*\"copiesWaiting\": ?false.*"));
+        sites.source.send(RETRIES, "hidden");
 
         assertThat(failOver()).isBefore(Instant.now().minusSeconds(86_400));
+        assertStillWaiting("0=a", "1=b");
     }
 }
