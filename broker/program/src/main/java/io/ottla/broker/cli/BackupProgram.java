@@ -15,6 +15,9 @@ import io.ottla.broker.config.BackupPlace;
 import io.ottla.broker.node.machine.ObjectStores;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.LastingException;
+import io.ottla.broker.text.ShellWord;
+import io.ottla.broker.transfer.stock.Gap;
+import io.ottla.broker.transfer.stock.GapLines;
 import io.ottla.controller.configdef.BoundedPattern;
 import io.ottla.option.Arguments;
 import io.ottla.option.Usage;
@@ -139,9 +142,16 @@ final class BackupProgram extends ClientCommand {
 
     private static JsonObject create(BackupStore store, Arguments parsed) throws IOException, InterruptedException {
         try (CommandClient brokers = connect(parsed)) {
-            return new Backup(brokers, store, BackupOptions.order(parsed), ReportedDelays::at)
-                    .run()
-                    .toJson();
+            Backup.Order order = BackupOptions.order(parsed);
+            Backup.Result result = new Backup(brokers, store, order, ReportedDelays::at).run();
+            List<Gap> gaps = result.failingGaps(order.selection().accepted());
+            if (!gaps.isEmpty()) {
+                store.job()
+                        .problem("the point is saved, but " + gaps.getFirst().sentence()
+                                + ". Follow the advice above. If that is intended, add: --accept "
+                                + ShellWord.of(GapLines.acceptance(gaps)));
+            }
+            return result.toJson();
         }
     }
 

@@ -7,6 +7,7 @@ import io.ottla.testkit.Await;
 import io.ottla.testkit.Guarantee;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
@@ -24,6 +25,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(300)
 @Guarantee("backup-gaps")
 class BackupGapsTest extends TwoBackupSites {
+    /** Returns the output of a run that saves a complete point, and fails for its gaps. */
+    private String createWithGaps(String... options) {
+        CommandRun run =
+                old.run(Stream.concat(Stream.of("create"), Stream.of(options)).toArray(String[]::new));
+        assertThat(run.exitCode()).as(run.toString()).isEqualTo(ExitCode.FAILED);
+        assertThat(run.out()).contains("Saved the point");
+        return run.out();
+    }
+
     private void assertNamed(String gap, String created) {
         assertThat(created).contains("[" + gap + "]");
         assertThat(old.succeed("list")).contains("[" + gap + "]");
@@ -36,7 +46,7 @@ class BackupGapsTest extends TwoBackupSites {
         denials.reserveGroup("*", "User:shop");
         denials.reserveGroup(BackupMark.GROUP, "User:ANONYMOUS");
         denials.deny(ResourceType.CLUSTER, "kafka-cluster", AclOperation.DESCRIBE);
-        String created = old.succeed("create", "--max-age", "1h");
+        String created = createWithGaps("--max-age", "1h");
         denials.allowAll();
 
         assertNamed("hidden-groups", created);
@@ -53,8 +63,8 @@ class BackupGapsTest extends TwoBackupSites {
     void schemasAreAGapUntilTheyAreSaved() throws Exception {
         addSchemas(old, "paid");
         addTopicWithSchema(old, "invoices");
-        old.succeed("create", "--topics", "orders|invoices");
-        String created = old.succeed("create", "--topics", "orders|invoices");
+        createWithGaps("--topics", "orders|invoices");
+        String created = createWithGaps("--topics", "orders|invoices");
 
         assertNamed("topic:_schemas", created);
         assertThat(refusal()).contains("--accept topic:_schemas");
@@ -84,7 +94,7 @@ class BackupGapsTest extends TwoBackupSites {
         fresh.succeed("restore");
 
         old.site.send("orders", "\0\0\0\0\7payload");
-        assertNamed("topic:_schemas", old.succeed("create", "--topics", "orders"));
+        assertNamed("topic:_schemas", createWithGaps("--topics", "orders"));
     }
 
     @Test
@@ -92,7 +102,7 @@ class BackupGapsTest extends TwoBackupSites {
         old.site.create("billing-sums-changelog", Map.of());
         old.site.create("refunds", Map.of());
         old.site.commit("billing", "refunds", new OffsetAndMetadata(0));
-        String created = old.succeed("create", "--exclude", "billing.*|refunds");
+        String created = createWithGaps("--exclude", "billing.*|refunds");
 
         assertNamed("topic:billing-sums-changelog", created);
         assertNamed("topic:refunds", created);
@@ -100,6 +110,13 @@ class BackupGapsTest extends TwoBackupSites {
         old.succeed("create", "--topics", "orders", "--accept", advised("--accept", created));
         assertThat(status(old)).doesNotContain("backup-gaps");
         assertThat(advised("--accept", refusal())).isEqualTo("topic:billing-sums-changelog");
+    }
+
+    @Test
+    void theDeadLettersOfASavedTopicAreAGap() throws Exception {
+        old.site.create("dlq.of.orders", Map.of());
+
+        assertNamed("topic:dlq.of.orders", createWithGaps("--topics", "orders"));
     }
 
     @Test
@@ -150,20 +167,23 @@ class BackupGapsTest extends TwoBackupSites {
 
     @ParameterizedTest
     @CsvSource({
-        "CLUSTER, kafka-cluster, DESCRIBE_CONFIGS, quotas",
-        "CLUSTER, kafka-cluster, DESCRIBE, acls",
-        "TOPIC, secret, DESCRIBE, hidden-topics",
-        "TOPIC, _schemas, DESCRIBE, hidden-schemas"
+        "CLUSTER, kafka-cluster, DESCRIBE_CONFIGS, quotas, 0",
+        "CLUSTER, kafka-cluster, DESCRIBE, acls, 0",
+        "TOPIC, secret, DESCRIBE, hidden-topics, 0",
+        "TOPIC, _schemas, DESCRIBE, hidden-schemas, 1"
     })
-    void aMissingRightIsNamed(ResourceType type, String name, AclOperation right, String gap) throws Exception {
+    void aMissingRightIsNamed(ResourceType type, String name, AclOperation right, String gap, int restoreCode)
+            throws Exception {
         addTopicWithSchema(old, "invoices");
         Denials denials = new Denials(old.site.admin);
         denials.deny(type, name, right);
-        String created = old.succeed("create");
+        String created = createWithGaps();
+        assertNamed(gap, created);
+        old.succeed("create", "--accept", advised("--accept", created));
         denials.allowAll();
 
-        assertNamed(gap, created);
-        assertThat(fresh.succeed("restore")).contains("[" + gap + "]");
+        assertThat(fresh.run("restore", "--dry-run").exitCode()).isEqualTo(restoreCode);
+        assertThat(fresh.succeed("restore", "--accept", gap)).contains("[" + gap + "]");
         assertThat(old.succeed("create")).doesNotContain("Missing");
     }
 

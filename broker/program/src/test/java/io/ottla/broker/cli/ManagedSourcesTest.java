@@ -161,13 +161,17 @@ class ManagedSourcesTest {
     }
 
     private String backup(MirrorSites.Site site, String... words) {
+        return backup(ExitCode.OK, site, words);
+    }
+
+    private String backup(int exitCode, MirrorSites.Site site, String... words) {
         Stream<String> place = Stream.of("--path=" + folder, "--bootstrap-server=" + site.broker.bootstrapServers());
         CommandRun run = CommandRun.of(
                 BackupProgram::new,
                 Stream.of(Stream.of("backup"), Stream.of(words), place)
                         .flatMap(part -> part)
                         .toArray(String[]::new));
-        assertThat(run.exitCode()).as(run.toString()).isZero();
+        assertThat(run.exitCode()).as(run.toString()).isEqualTo(exitCode);
         return run.out();
     }
 
@@ -275,14 +279,15 @@ class ManagedSourcesTest {
     @Test
     void aBackupOfEventHubsSavesNamedGroupsAndThoseOfTheLastPoint() throws Exception {
         actAsEventHubs();
-        assertThat(backup(sites.source, "create")).contains("[unlisted-groups]", "0 groups");
+        assertThat(backup(ExitCode.FAILED, sites.source, "create")).contains("[unlisted-groups]", "0 groups");
         assertThat(backup(sites.source, "create", "--groups", "nightly"))
                 .contains("1 group.")
                 .doesNotContain("unlisted-groups");
 
         sites.source.commit("nightly", TOPIC, new OffsetAndMetadata(2));
-        backup(sites.source, "create", "--keep-within", "1d");
-        backup(sites.mirror, "restore");
+        backup(sites.source, "create", "--keep-within", "1d", "--accept", "unlisted-groups");
+        assertThat(backup(ExitCode.FAILED, sites.mirror, "restore")).contains("[unlisted-groups]");
+        backup(sites.mirror, "restore", "--accept", "unlisted-groups");
 
         assertThat(sites.mirror.read(TOPIC, "nightly")).containsExactly("2=third");
     }

@@ -71,6 +71,13 @@ public record Backup(BrokerCalls brokers, BackupStore store, Order order, Mirror
 
     /** @param missedOffsets those that the cluster deleted before a run saved them */
     public record Result(Outline point, long copiedBytes, long missedOffsets) {
+        /** The gaps that fail the command, though its point is complete and replaces old points. */
+        public List<Gap> failingGaps(Set<String> accepted) {
+            return point.stock().gaps().stream()
+                    .filter(gap -> point.isComplete() && SourceStock.failsRun(gap) && !gap.isAmong(accepted))
+                    .toList();
+        }
+
         public JsonObject toJson() {
             return new JsonObject()
                     .put("time", Shown.time(point.timeMs()))

@@ -28,6 +28,7 @@ import io.ottla.broker.transfer.stock.NeededTopics;
 import io.ottla.broker.transfer.stock.PatternParts;
 import io.ottla.broker.transfer.stock.ReadingGroup;
 import io.ottla.controller.access.Acl;
+import io.ottla.controller.image.LetterTopics;
 import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -83,9 +84,20 @@ final class SourceStock {
         saved.forEach(topic -> savedNames.add(topic.name()));
     }
 
-    /** True for a gap of which the cluster warns. A topic without state may well be left out on purpose. */
+    /** True for a gap of which the cluster warns. A topic without state or dead letters may well be left out on purpose. */
     static boolean needsWarning(Gap gap) {
-        return gap.is(Gap.Kind.TOPIC) ? NeededTopics.holdsState(gap.subject()) : !isUnavoidable(gap);
+        return gap.is(Gap.Kind.TOPIC)
+                ? NeededTopics.holdsState(gap.subject()) || LetterTopics.includes(gap.subject())
+                : !isUnavoidable(gap);
+    }
+
+    /** True if the point lacks something that a run could have saved. A name that matches nothing may be meant for later. */
+    static boolean failsRun(Gap gap) {
+        return needsWarning(gap)
+                && !gap.advice().equals(ADVICE_ON_MISSING_API)
+                && !gap.is(Gap.Kind.UNMATCHED_TOPICS)
+                && !gap.is(Gap.Kind.UNMATCHED_GROUPS)
+                && !gap.is(Gap.Kind.FORMER_TOPICS);
     }
 
     /** True for a gap that no option and no right can close. */
