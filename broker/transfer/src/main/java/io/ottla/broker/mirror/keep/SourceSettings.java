@@ -64,7 +64,7 @@ final class SourceSettings {
                     Gap.Kind.FSYNC.gap(
                             "",
                             unflushed,
-                            "Redpanda acknowledges acks=all only after an fsync, and this cluster does not, so a power failure of all replicas could lose acknowledged records of "
+                            "Redpanda acknowledges acks=all only after an fsync on most replicas, and this cluster waits at most for the leader's, so a power failure with the loss of a disk could lose acknowledged records of "
                                     + Names.shown(unflushed),
                             "Set flush.messages=1 on these topics, or make that the default. Run: ottla configs --alter --entity-type brokers --entity-default --add-config log.flush.interval.messages=1"));
         }
