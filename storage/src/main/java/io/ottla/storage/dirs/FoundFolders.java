@@ -196,7 +196,7 @@ public final class FoundFolders implements AutoCloseable {
             folder = folder.getParent();
             parents.add(folder);
         }
-        disk.createFolders(path);
+        disk.createPrivateFolders(path);
         for (Path parent : parents) {
             disk.forceDirectory(parent);
         }
@@ -209,6 +209,13 @@ public final class FoundFolders implements AutoCloseable {
                     + " is in use by another broker; stop that one, or choose another directory");
         }
         locks.add(lock.get());
+    }
+
+    /** Closes the usable folders to other users. An operator or an older release may have left them open. */
+    public void closeToOthers() throws IOException {
+        for (Path path : folders.keySet()) {
+            disk.closeToOthers(path);
+        }
     }
 
     /** The folders that belong to a cluster already. */

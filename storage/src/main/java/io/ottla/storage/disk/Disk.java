@@ -51,6 +51,14 @@ public interface Disk {
     /** Creates {@code folder} and its missing parents. */
     void createFolders(Path folder) throws IOException;
 
+    /** Like {@link #createFolders}, for the top folder of some data: the group of its parent gets no rights. */
+    default void createPrivateFolders(Path folder) throws IOException {
+        createFolders(folder);
+    }
+
+    /** Takes the rights of other users from a folder, as far as this user may. */
+    default void closeToOthers(Path folder) throws IOException {}
+
     /** Forces all changes to the names in {@code folder} to disk. */
     void forceDirectory(Path folder) throws IOException;
 

@@ -82,6 +82,16 @@ public final class DiskWithSpare implements Disk {
     }
 
     @Override
+    public void createPrivateFolders(Path folder) throws IOException {
+        disk.createPrivateFolders(folder);
+    }
+
+    @Override
+    public void closeToOthers(Path folder) throws IOException {
+        disk.closeToOthers(folder);
+    }
+
+    @Override
     public void forceDirectory(Path folder) throws IOException {
         disk.forceDirectory(folder);
     }

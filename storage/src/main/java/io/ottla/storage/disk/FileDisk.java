@@ -16,29 +16,19 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** The file system of this machine. */
+/** The file system of this machine. {@link ClosedPaths} says who can read what it creates. */
 public final class FileDisk implements Disk {
     private static final boolean WINDOWS =
             System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows");
 
     private final PageCache pages;
-
-    /** The limits on the permissions of new files and folders. Without one, only the umask counts. */
-    private final FileAttribute<?>[] ofFiles;
-
-    private final FileAttribute<?>[] ofFolders;
 
     /** A disk that leaves the page cache to the kernel. */
     public FileDisk() {
@@ -46,29 +36,7 @@ public final class FileDisk implements Disk {
     }
 
     private FileDisk(PageCache pages) {
-        this(pages, new FileAttribute<?>[0], new FileAttribute<?>[0]);
-    }
-
-    private FileDisk(PageCache pages, FileAttribute<?>[] ofFiles, FileAttribute<?>[] ofFolders) {
         this.pages = pages;
-        this.ofFiles = ofFiles;
-        this.ofFolders = ofFolders;
-    }
-
-    /**
-     * Like {@link #forThisSystem}, but new folders get at most these permissions, and so do new files, without the right
-     * to execute. On Windows, a file inherits the rights of its folder.
-     */
-    public static Disk creatingWith(Set<PosixFilePermission> ofFolders) {
-        if (WINDOWS) {
-            return forThisSystem();
-        }
-        var ofFiles = PosixFilePermissions.fromString(
-                PosixFilePermissions.toString(ofFolders).replace('x', '-'));
-        return new FileDisk(
-                PageCache.UNKNOWN,
-                new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(ofFiles)},
-                new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(ofFolders)});
     }
 
     /**
@@ -101,13 +69,8 @@ public final class FileDisk implements Disk {
                         case READ -> FileChannel.open(file, StandardOpenOption.READ);
                         case WRITE -> FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
                         case CREATE ->
-                            FileChannel.open(
-                                    file,
-                                    EnumSet.of(
-                                            StandardOpenOption.READ,
-                                            StandardOpenOption.WRITE,
-                                            StandardOpenOption.CREATE),
-                                    ofFiles);
+                            ClosedPaths.open(
+                                    file, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
                     });
         } catch (IOException refused) {
             throw translated(mode == Mode.READ ? "read" : "write", file, refused);
@@ -205,10 +168,24 @@ public final class FileDisk implements Disk {
     @Override
     public void createFolders(Path folder) throws IOException {
         try {
-            Files.createDirectories(folder, ofFolders);
+            ClosedPaths.createFolders(folder);
         } catch (IOException refused) {
             throw translated("create", folder, refused);
         }
+    }
+
+    @Override
+    public void createPrivateFolders(Path folder) throws IOException {
+        try {
+            ClosedPaths.createPrivateFolders(folder);
+        } catch (IOException refused) {
+            throw translated("create", folder, refused);
+        }
+    }
+
+    @Override
+    public void closeToOthers(Path folder) {
+        ClosedPaths.closeToOthers(folder);
     }
 
     @Override
@@ -276,7 +253,7 @@ public final class FileDisk implements Disk {
     public Optional<AutoCloseable> lock(Path file) throws IOException {
         FileChannel channel;
         try {
-            channel = FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
+            channel = ClosedPaths.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
         } catch (IOException refused) {
             throw translated("write", file, refused);
         }

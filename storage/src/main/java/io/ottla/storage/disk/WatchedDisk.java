@@ -97,6 +97,20 @@ public final class WatchedDisk implements Disk {
     }
 
     @Override
+    public void createPrivateFolders(Path folder) throws IOException {
+        try (Caller unused = enter(folder)) {
+            disk.createPrivateFolders(folder);
+        }
+    }
+
+    @Override
+    public void closeToOthers(Path folder) throws IOException {
+        try (Caller unused = enter(folder)) {
+            disk.closeToOthers(folder);
+        }
+    }
+
+    @Override
     public void forceDirectory(Path folder) throws IOException {
         try (Caller unused = enter(folder)) {
             disk.forceDirectory(folder);

@@ -58,7 +58,7 @@ public final class FolderStore implements ObjectStore {
     private void createDurably(Path folder) throws IOException {
         if (!disk.exists(folder)) {
             createDurably(folder.getParent());
-            disk.createFolders(folder);
+            disk.createPrivateFolders(folder);
             disk.forceDirectory(folder.getParent());
         }
     }

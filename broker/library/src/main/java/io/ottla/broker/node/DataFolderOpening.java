@@ -63,6 +63,7 @@ final class DataFolderOpening {
                     new MetadataCheck.Traces(found.cleanStopEpochs(), found::topicIds),
                     others(settings, disk),
                     settings.controller().log().acceptedEndOffset());
+            found.closeToOthers();
             LogDirs dirs = found.open();
             used.note(dirs);
             return dirs;

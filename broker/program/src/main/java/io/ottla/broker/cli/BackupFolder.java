@@ -9,24 +9,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/**
- * The directory of a backup. No ACL of the cluster guards the records in it, so new files are only for their owner. If
- * the directory gives its group more than it gives all users, as with the mode 770, new files are also for the group.
- */
+/** The directory of a backup. No ACL of the cluster guards its records, so its new files are closed to other users. */
 record BackupFolder(Path root) {
     ObjectStore open(RandomGenerator random) {
-        String permissions = isSharedWithGroup() ? "rwxrwx---" : "rwx------";
-        return new FolderStore(FileDisk.creatingWith(PosixFilePermissions.fromString(permissions)), root, random);
-    }
-
-    private boolean isSharedWithGroup() {
-        return (has(root, PosixFilePermission.GROUP_READ) && !has(root, PosixFilePermission.OTHERS_READ))
-                || (has(root, PosixFilePermission.GROUP_WRITE) && !has(root, PosixFilePermission.OTHERS_WRITE));
+        return new FolderStore(FileDisk.forThisSystem(), root, random);
     }
 
     /** Returns a warning if all users can reach the records, as after a run of release 1.3.0. */

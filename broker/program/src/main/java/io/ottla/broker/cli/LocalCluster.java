@@ -3,6 +3,8 @@ package io.ottla.broker.cli;
 import io.ottla.broker.cli.certificate.CertificateFolder;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.observe.console.action.Writes;
+import io.ottla.storage.disk.ClosedPaths;
+import io.ottla.storage.disk.FileDisk;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -223,11 +225,14 @@ final class LocalCluster {
             throw new SettingsException(folder + " holds a cluster of more than " + nodes.size()
                     + " nodes; start all of them, or give another folder by --data");
         }
+        ClosedPaths.createPrivateFolders(folder);
+        // The logs and settings of the nodes lie beside their data.
+        ClosedPaths.closeToOthers(folder);
         if (certificates.isPresent() && !certificates.get().exists()) {
             certificates.get().make(List.of("localhost", "127.0.0.1", "::1"), List.of("client"), VALID, false);
         }
         for (LocalNode node : nodes) {
-            Files.createDirectories(node.data());
+            FileDisk.forThisSystem().createFolders(node.data());
             Files.writeString(node.settings(), settingsOf(node), StandardCharsets.UTF_8);
         }
         return empty;

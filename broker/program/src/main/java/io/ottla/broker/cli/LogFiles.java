@@ -9,11 +9,13 @@ import ch.qos.logback.core.rolling.RollingPolicyBase;
 import ch.qos.logback.core.rolling.RolloverFailure;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.FileSize;
+import io.ottla.storage.disk.ClosedPaths;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +59,21 @@ final class LogFiles {
 
     /** Returns an appender for the file. If the file cannot be opened, the appender is not started. */
     private static Appender<ILoggingEvent> open(LoggerContext context, Path file) {
-        RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
+        RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>() {
+            /** Runs at the start, and after each roll. Logback alone would let all users read the file. */
+            @Override
+            public void openFile(String name) throws IOException {
+                ClosedPaths.createPrivateFolders(file.toAbsolutePath().getParent());
+                // The name may also lead to a pipe or a device, such as /dev/stdout.
+                if (Files.notExists(file)) {
+                    ClosedPaths.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE)
+                            .close();
+                } else if (Files.isRegularFile(file)) {
+                    ClosedPaths.closeToOthers(file);
+                }
+                super.openFile(name);
+            }
+        };
         appender.setContext(context);
         appender.setName(file.getFileName().toString());
         appender.setFile(file.toString());

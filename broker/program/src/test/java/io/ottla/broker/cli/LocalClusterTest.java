@@ -18,10 +18,13 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +56,15 @@ class LocalClusterTest {
                 SCHEMAS_PORT);
         return new LocalCluster(
                 nodes, PORT, firstPorts, temp.resolve("my cluster"), temp.resolve("launcher"), isSecure);
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void otherUsersCannotEnterTheFolder() throws IOException {
+        cluster(1).prepare(false);
+
+        assertThat(Files.getPosixFilePermissions(temp.resolve("my cluster")))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
     }
 
     @Test

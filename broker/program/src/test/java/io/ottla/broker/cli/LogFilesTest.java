@@ -7,7 +7,11 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which lines the log files get, and how they roll. */
@@ -34,6 +38,30 @@ class LogFilesTest {
                 .content()
                 .hasLineCount(1)
                 .endsWith("denied\n");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void otherUsersCannotReadNewOrOldOrRolledFiles() throws IOException {
+        Path logs = folder.resolve("logs");
+        logTo(logs);
+        assertThat(permissionsOf(logs)).isEqualTo("rwx------");
+        try (RandomAccessFile full =
+                new RandomAccessFile(logs.resolve("server.log").toFile(), "rw")) {
+            full.setLength(LogFiles.FILE_BYTES_MAX);
+        }
+        Files.setPosixFilePermissions(
+                logs.resolve("kafka-authorizer.log"), PosixFilePermissions.fromString("rw-r--r--"));
+
+        logTo(logs);
+
+        for (String name : List.of("server.log", "server.log.1", "kafka-authorizer.log")) {
+            assertThat(permissionsOf(logs.resolve(name))).as(name).isEqualTo("rw-------");
+        }
+    }
+
+    private static String permissionsOf(Path path) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.ottla.broker.cli.certificate;
 
 import io.netty.util.NetUtil;
+import io.ottla.storage.disk.ClosedPaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -135,7 +136,7 @@ public final class CertificateFolder {
                 throw new FileAlreadyExistsException(folder.resolve(name).toString());
             }
         }
-        Files.createDirectories(folder);
+        ClosedPaths.createPrivateFolders(folder);
         Map<Path, Path> complete = new LinkedHashMap<>();
         try {
             for (Map.Entry<String, String> each : texts.entrySet()) {
