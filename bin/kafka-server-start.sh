@@ -15,7 +15,7 @@ Starts Ottla with the settings of FILE, a server.properties. kafka-server-stop.s
 
 Environment variables, besides those of 'ottla --help':
   LOG_DIR     the folder for server.log and kafka-authorizer.log; "logs" in the installation by default
-  JMX_PORT    a port for remote JMX. It has neither logins nor TLS, unless KAFKA_JMX_OPTS is set
+  JMX_PORT    a port for JMX, without logins or TLS. Other machines reach it only with KAFKA_JMX_OPTS or OTTLA_REMOTE_JMX=true
   CLASSPATH   jars with plug-ins
   EXTRA_ARGS  -daemon, -loggc, -name NAME, and options for the JVM
   KAFKA_HEAP_OPTS, KAFKA_JVM_PERFORMANCE_OPTS, KAFKA_GC_LOG_OPTS, KAFKA_JMX_OPTS, KAFKA_LOG4J_OPTS, KAFKA_OPTS
@@ -145,7 +145,7 @@ done
 [ -z "$log4j_file" ] || say "$log4j_file is not read, since Ottla has no Log4j; set LOG_DIR and OTTLA_LOG_LEVEL instead"
 
 logs=${given_folder:-$root/logs}
-if ! mkdir -p "$logs" 2> /dev/null || [ ! -w "$logs" ]; then
+if ! (umask 077 && mkdir -p "$logs") 2> /dev/null || [ ! -w "$logs" ]; then
   [ -z "$given_folder" ] || fail "cannot write log files to $logs; give that folder to this user, or change LOG_DIR"
   say "logging to standard output only, since this user cannot write to $logs; LOG_DIR names another folder"
   logs=
@@ -179,7 +179,10 @@ trap '' HUP
 output=${logs:+$logs/$name.out}
 if [ -n "$output" ]; then
   # Emptied first, and then appended to, so that logrotate's "copytruncate" works.
+  # It has the lines of the log, and so gets the rights of a log file: the group's only if the folder is shared with it.
+  [ -n "$(find -H "$logs" -prune \( -perm -040 ! -perm -004 -o -perm -020 ! -perm -002 \))" ] && closed=o= || closed=go=
   : > "$output"
+  chmod "$closed" "$output" 2> /dev/null || :
   "${start[@]}" < /dev/null >> "$output" 2>&1 &
 else
   "${start[@]}" < /dev/null &

@@ -1,5 +1,6 @@
 package io.ottla.compat.distribution;
 
+import static java.nio.file.Files.getPosixFilePermissions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.Installation;
@@ -11,6 +12,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.rmi.registry.LocateRegistry;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +42,6 @@ class ServerStartTest {
         Map<String, String> unit = Map.of(
                 "LOG_DIR", logs.toString(),
                 "JMX_PORT", Integer.toString(jmxPort),
-                "KAFKA_OPTS", JMX + ".host=127.0.0.1 -Djava.rmi.server.hostname=127.0.0.1",
                 "KAFKA_HEAP_OPTS", "-Xmx128M -Xms128M",
                 "KAFKA_JVM_PERFORMANCE_OPTS",
                         "-server -XX:+UseG1GC -XX:-UseBiasedLocking -XX:TieredStopAtLevel=1 -Djava.security.manager=allow",
@@ -54,6 +55,9 @@ class ServerStartTest {
 
             assertThat(start.errors()).hasLineCount(1).contains("log4j2.yaml is not read");
             awaitStart(logs.resolve("first.out").toFile());
+            assertThat(getPosixFilePermissions(logs)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+            assertThat(getPosixFilePermissions(logs.resolve("first.out")))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
             RMIServer server =
                     (RMIServer) LocateRegistry.getRegistry("127.0.0.1", jmxPort).lookup("jmxrmi");
             try (JMXConnector jmx = new RMIConnector(server, Map.of())) {
@@ -190,6 +194,17 @@ class ServerStartTest {
                 Map.of(variable, "-XX:+DisableExplicitGC", "KAFKA_OPTS", "-XX:+PrintFlagsFinal --dry-run");
 
         assertThat(scripts.start(unit, scripts.settings("")).text()).containsPattern("DisableExplicitGC += false");
+    }
+
+    @Test
+    void aPortForJmxAloneServesOnlyThisMachine() throws IOException {
+        ServerScripts scripts = ServerScripts.withStandIn(folder, PRINT_ARGUMENTS);
+
+        ToolResult alone = scripts.start(Map.of("JMX_PORT", "9999"), scripts.settings(""));
+        ToolResult asked = scripts.start(Map.of("JMX_PORT", "9999", "OTTLA_REMOTE_JMX", "true"), scripts.settings(""));
+
+        assertThat(alone.text()).contains(JMX + ".host=127.0.0.1", "-Djava.rmi.server.hostname=127.0.0.1");
+        assertThat(asked.text()).contains(JMX + ".port=9999").doesNotContain("127.0.0.1");
     }
 
     @Test
