@@ -2,7 +2,7 @@ services:
   kafka:
     image: apache/kafka:4.1.0
     ports:
-      - "${KAFKA_PORT:-9092}:${KAFKA_PORT:-9092}"
+      - "127.0.0.1:${KAFKA_PORT:-9092}:${KAFKA_PORT:-9092}"
     environment:
       - KAFKA_NODE_ID=1
       - KAFKA_PROCESS_ROLES=broker,controller

@@ -4,7 +4,7 @@ services:
     image: bitnami/kafka:latest
     user: root
     ports:
-      - "${KAFKA_PORT:-9092}:${KAFKA_PORT:-9092}"
+      - "127.0.0.1:${KAFKA_PORT:-9092}:${KAFKA_PORT:-9092}"
     environment:
       KAFKA_CFG_NODE_ID: 0
       KAFKA_CFG_PROCESS_ROLES: controller,broker

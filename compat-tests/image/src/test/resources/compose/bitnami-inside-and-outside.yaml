@@ -4,7 +4,7 @@ services:
     image: bitnami/kafka:3.4
     container_name: ${COMPOSE_PROJECT_NAME:-shop}-kafka
     ports:
-      - "${KAFKA_PORT:-9094}:9094"
+      - "127.0.0.1:${KAFKA_PORT:-9094}:9094"
     environment:
       - KAFKA_ENABLE_KRAFT=yes
       - KAFKA_KRAFT_CLUSTER_ID=abcdefghijklmnopqrstuv

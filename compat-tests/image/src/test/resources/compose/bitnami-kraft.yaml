@@ -2,7 +2,7 @@ services:
   kafka:
     image: bitnami/kafka:3.7
     ports:
-      - "${KAFKA_PORT:-9092}:${KAFKA_PORT:-9092}"
+      - "127.0.0.1:${KAFKA_PORT:-9092}:${KAFKA_PORT:-9092}"
     volumes:
       - "kafka_data:/bitnami"
     environment:

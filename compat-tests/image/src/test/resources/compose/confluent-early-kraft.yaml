@@ -5,7 +5,7 @@ services:
     image: confluentinc/cp-kafka:7.2.1
     hostname: broker
     ports:
-      - "${KAFKA_PORT:-9092}:9092"
+      - "127.0.0.1:${KAFKA_PORT:-9092}:9092"
     environment:
       KAFKA_BROKER_ID: 1
       KAFKA_NODE_ID: 1

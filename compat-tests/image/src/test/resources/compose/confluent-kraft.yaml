@@ -4,7 +4,7 @@ services:
     image: confluentinc/cp-kafka:7.8.0
     hostname: broker
     ports:
-      - "${KAFKA_PORT:-9092}:9092"
+      - "127.0.0.1:${KAFKA_PORT:-9092}:9092"
     environment:
       KAFKA_NODE_ID: 1
       KAFKA_BROKER_ID: 1

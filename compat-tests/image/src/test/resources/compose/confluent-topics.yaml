@@ -3,7 +3,7 @@ services:
   kafka:
     image: confluentinc/cp-kafka:7.6.1
     ports:
-      - "${KAFKA_PORT:-29092}:29092"
+      - "127.0.0.1:${KAFKA_PORT:-29092}:29092"
     environment:
       CLUSTER_ID: 'ciWo7IWazngRchmPES6q5A=='
       KAFKA_NODE_ID: 1

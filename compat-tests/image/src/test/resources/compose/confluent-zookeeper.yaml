@@ -4,7 +4,7 @@ services:
   kafka:
     image: confluentinc/cp-kafka:7.4.0
     ports:
-      - ${KAFKA_PORT:-29092}:${KAFKA_PORT:-29092}
+      - "127.0.0.1:${KAFKA_PORT:-29092}:${KAFKA_PORT:-29092}"
     environment:
       KAFKA_BROKER_ID: 1
       KAFKA_ZOOKEEPER_CONNECT: zookeeper:2181

@@ -3,7 +3,7 @@ services:
   kafka:
     image: ottla
     ports:
-      - "${KAFKA_PORT:-29092}:${KAFKA_PORT:-29092}"
+      - "127.0.0.1:${KAFKA_PORT:-29092}:${KAFKA_PORT:-29092}"
     environment:
       KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092,OUTSIDE://localhost:${KAFKA_PORT:-29092}
       KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,OUTSIDE:PLAINTEXT
