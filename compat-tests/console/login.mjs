@@ -63,6 +63,22 @@ async function logOut () {
   await sees('You are logged out')
 }
 
+// A browser without a screen takes all its tabs for visible.
+const setHidden = (tab, value) => tab.evaluate(value => {
+  Object.defineProperty(document, 'hidden', { value, configurable: true })
+  document.dispatchEvent(new Event('visibilitychange'))
+}, value)
+
+async function hiddenTab () {
+  const tab = await page.context().newPage()
+  tab.setDefaultTimeout(PATIENCE_MS)
+  tab.on('pageerror', error => troubles.push(error.message))
+  await tab.goto(`${one.console}/#/topics/orders`)
+  await tab.locator('main h1', { hasText: 'orders' }).waitFor()
+  await setHidden(tab, true)
+  return tab
+}
+
 async function change (path, wish, more = {}) {
   const headers = { Authorization: `Basic ${btoa(`admin:${PASSWORD}`)}`, 'X-Ottla-Console': '1' }
   const post = async (query, body) => (await fetch(`${one.console}/api/${path}${query}`, { method: 'POST', headers, body: JSON.stringify(body) })).json()
@@ -148,6 +164,24 @@ const CASES = {
     await title('Topics')
     await change('users/ann/deletion', {})
     await sees('Your session has ended')
+  },
+
+  async 'a hidden tab forgets its user at a logout in another tab' () {
+    await open(usual, `${one.console}/#/topics`)
+    await submitLogin(page, 'admin', PASSWORD)
+    const hidden = await hiddenTab()
+    await logOut()
+    await hidden.locator('main h1', { hasText: 'Log in' }).waitFor()
+  },
+
+  async 'a hidden tab starts anew when it finds the session of another user' () {
+    await change('users', { name: 'bob' }, { password: PASSWORD })
+    await open(usual, `${one.console}/#/topics`)
+    await submitLogin(page, 'admin', PASSWORD)
+    const hidden = await hiddenTab()
+    await page.evaluate(password => fetch('login', { method: 'POST', headers: { 'X-Ottla-Console': '1' }, body: JSON.stringify({ name: 'bob', password }) }), PASSWORD)
+    await Promise.all([hidden.waitForEvent('load'), setHidden(hidden, false)])
+    await hidden.locator('#user', { hasText: 'bob' }).waitFor()
   },
 
   async 'two consoles on one host keep their sessions apart' () {

@@ -26,6 +26,8 @@ import io.ottla.storage.budget.Sender;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -354,6 +356,8 @@ public final class ConsoleEndpoint implements AutoCloseable {
     /** Finds the user, and lets the port count the connection as this user's. Behind a proxy, all have one address. */
     private Sender chargedUser(HttpExchange exchange) throws Refusal, IOException {
         Sender user = entrance().userOf(exchange);
+        // All tabs of a browser share one session, so the user of a page can change between two requests.
+        exchange.setHeader("X-Ottla-User", URLEncoder.encode(user.origin(), StandardCharsets.UTF_8));
         try {
             exchange.chargeTo(user);
         } catch (HttpRefusal e) {

@@ -54,6 +54,17 @@ function end (content) {
   main.replaceChildren(h('div', null, content))
 }
 
+/** Forgets the page's user. */
+function startAnew () {
+  if (hasEnded) return
+  end(head('Loading'))
+  location.reload()
+}
+
+/** A hidden tab makes no requests, and so learns of a login or logout only from the tab in which it happens. */
+const otherTabs = new BroadcastChannel(`ottla-session ${SIGN_ON_PAGE}`)
+otherTabs.onmessage = startAnew
+
 const refusalOf = reason => page.showRefusal?.(reason) ?? [head(nameOf(page.title)), h('p', null, 'You may not see this. ', quiet(plain(reason)))]
 
 /** Asks for the page anew, and shows each answer. */

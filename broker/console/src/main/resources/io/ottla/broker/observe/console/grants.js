@@ -106,7 +106,7 @@ const userDeletion = ({ name: user, plain: hasPlain }) => ({
   verb: 'Delete the user',
   next: '#/access/users',
   returnsWith: ' with the declared password',
-  fields: () => [h('p', null, "This deletes the user's passwords. Its ACLs and quotas stay. So do its open connections, unless ottla.scram.disconnect.enable is on.")],
+  fields: () => [h('p', null, "This deletes the user's passwords. Its ACLs and quotas stay. Its connections and delegation tokens end, unless ottla.scram.disconnect.enable is off.")],
   wish: () => ({}),
   preview: plan => [
     figures(['User', nameOf(plan.name)], ['Passwords', plan.mechanisms.join(', ')]),

@@ -15,7 +15,9 @@ const DEEP_LINK = `ottla-link ${SIGN_ON_PAGE}`
 /** A token or a certificate comes with each request, so the page can neither begin nor end such a login. */
 const hasSessions = () => logins.includes('password') || logins.includes('sso')
 
-const logIn = (name, password) => postTo('login', JSON.stringify({ name, password }))
+const tellOtherTabs = () => otherTabs.postMessage('the session has changed')
+
+const logIn = (name, password) => postTo('login', JSON.stringify({ name, password })).then(tellOtherTabs)
 
 const isLoggedIn = () => ask('me').then(() => true, failure => failure.status === 401 ? false : Promise.reject(failure))
 
@@ -68,6 +70,7 @@ async function finishSignOn () {
     history.replaceState(null, '', HOME + (sessionStorage.getItem(DEEP_LINK) ?? ''))
     sessionStorage.removeItem(DEEP_LINK)
     await postTo('sso-finish', JSON.stringify({ page: SIGN_ON_PAGE, callback }))
+    tellOtherTabs()
   } catch (failure) {
     problem = plain(explain(failure))
   }
@@ -138,6 +141,7 @@ async function logOut () {
   end(head('Logging out'))
   const providerPage = await endSession().catch(logFault)
   const isOut = await endBasicLogin().catch(logFault)
+  tellOtherTabs()
   if (isOut) showLogin('You are logged out.')
   else {
     end([head('You may still be logged in'),

@@ -17,6 +17,9 @@ let hasSchemas = false
 /** The ways to log in: password, sso, token and certificate. Each answer of a console with logins tells them. */
 let logins = ['password']
 
+/** The user of this page's first answer. All that the page keeps, such as hot keys and traffic, belongs to that user. */
+let firstUser = null
+
 /** Marks a failure of the network. Any other failure is the page's own. */
 const overNetwork = promise => promise.catch(cause => { throw Object.assign(new Error(cause.message, { cause }), { isSilence: true }) })
 
@@ -50,6 +53,8 @@ async function request (path, options = {}) {
     hasSchemas = answer.headers.get('X-Ottla-Schemas') === 'true'
   }
   logins = answer.headers?.get('X-Ottla-Logins')?.split(', ') ?? logins
+  const user = answer.headers?.get('X-Ottla-User')
+  if (user && user !== (firstUser ??= user)) startAnew()
   if (answer.status === 401) askForLogin()
   if (!answer.ok) throw await failure(answer)
   return answer
