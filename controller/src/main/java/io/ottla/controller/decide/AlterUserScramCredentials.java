@@ -2,20 +2,29 @@ package io.ottla.controller.decide;
 
 import io.ottla.controller.image.OctetString;
 import io.ottla.controller.image.ScramMechanism;
+import io.ottla.controller.image.SecurityImage;
 import io.ottla.controller.image.SecurityImage.ScramUser;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.record.metadata.RemoveDelegationTokenRecord;
 import io.ottla.wire.record.metadata.RemoveUserScramCredentialRecord;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Controller command: stores and deletes the SCRAM credentials of users (KIP-554). A request can change each user only
  * once. An error for one user does not affect other users. All successful changes become visible at once.
+ *
+ * @param removesTokens whether a user's delegation tokens go with its last password. In Kafka, they keep working
  */
-public record AlterUserScramCredentials(List<Change> changes) implements Command<Map<String, Optional<ApiError>>> {
+public record AlterUserScramCredentials(List<Change> changes, boolean removesTokens)
+        implements Command<Map<String, Optional<ApiError>>> {
 
     /** A change to the credential of a user for one mechanism. The mechanism may be unknown. */
     public sealed interface Change {
@@ -30,6 +39,10 @@ public record AlterUserScramCredentials(List<Change> changes) implements Command
 
     public AlterUserScramCredentials {
         changes = List.copyOf(changes);
+    }
+
+    public AlterUserScramCredentials(List<Change> changes) {
+        this(changes, false);
     }
 
     /** The reply maps each user name to its error, empty for success, in the order of the changes. */
@@ -56,7 +69,30 @@ public record AlterUserScramCredentials(List<Change> changes) implements Command
                 }
             }
         }
-        return Decision.ifRoom(List.copyOf(records.values()), outcomes, false, input);
+        List<VersionedRecord> all = new ArrayList<>(records.values());
+        if (removesTokens) {
+            SecurityImage before = input.image().security();
+            Set<String> removed = changes.stream()
+                    .filter(change -> change instanceof Deletion
+                            && records.containsKey(change.user().name()))
+                    .map(Change::user)
+                    .filter(user -> isLastPassword(user, before))
+                    .map(user -> "User:" + user.name())
+                    .collect(Collectors.toSet());
+            before.tokens().entrySet().stream()
+                    .filter(token -> removed.contains(token.getValue().owner()))
+                    // Too many tokens must not keep a user from being removed.
+                    .limit(Decision.ATOMIC_RECORDS_MAX - records.size())
+                    .forEach(token ->
+                            all.add(new VersionedRecord(new RemoveDelegationTokenRecord().tokenId(token.getKey()), 0)));
+        }
+        return Decision.ifRoom(List.copyOf(all), outcomes, false, input);
+    }
+
+    private static boolean isLastPassword(ScramUser user, SecurityImage image) {
+        return Stream.of(ScramMechanism.values())
+                .map(mechanism -> new ScramUser(mechanism.type(), user.name()))
+                .noneMatch(other -> !other.equals(user) && image.scram().containsKey(other));
     }
 
     private static VersionedRecord record(Change change) {

@@ -7,6 +7,7 @@ import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.sasl.OwnLogins;
+import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.SaslLogins;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigValues;
@@ -176,10 +177,19 @@ public record NetworkSettings(
                 .toList();
     }
 
+    /** This node's login at the same listener of other nodes. */
+    private Optional<ClientLogin> ownLoginAt(Listener listener) {
+        if (listener.name().equals(interBrokerListenerName)) {
+            return ownLogins.atBrokers();
+        }
+        return controllerListeners.contains(listener) ? ownLogins.atControllers() : Optional.empty();
+    }
+
     private ListenAddress address(
             Listener listener, Optional<TlsEndpoints> tls, Supplier<SecurityImage> users, Metrics metrics) {
         Optional<Supplier<Login>> logins = listener.security() instanceof Security.Sasl sasl
-                ? Optional.of(new SaslLogins(sasl.logins(), users, metrics, listener.name(), sasl.disconnects()))
+                ? Optional.of(new SaslLogins(
+                        sasl.logins(), users, metrics, listener.name(), sasl.disconnects(), ownLoginAt(listener)))
                 : Optional.empty();
         return new ListenAddress(
                 listener.name(),

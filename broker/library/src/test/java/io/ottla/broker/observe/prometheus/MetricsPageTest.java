@@ -153,7 +153,8 @@ class MetricsPageTest {
                 Map.of(),
                 0,
                 Set.of());
-        SaslLogins unused = new SaslLogins(settings, () -> SecurityImage.EMPTY, metrics, "EXTERNAL", false);
+        SaslLogins unused =
+                new SaslLogins(settings, () -> SecurityImage.EMPTY, metrics, "EXTERNAL", false, Optional.empty());
         return metrics;
     }
 

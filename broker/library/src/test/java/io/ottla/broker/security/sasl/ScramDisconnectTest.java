@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Tests which connections end when a password of SCRAM is deleted or replaced. No client here ever logs in again. The
- * listener {@code LENIENT} has the default settings.
+ * listener {@code LENIENT} lacks the key, and so behaves like Kafka.
  */
 @Timeout(120)
 class ScramDisconnectTest {
@@ -174,18 +174,6 @@ class ScramDisconnectTest {
         delete(admin, "waiting");
 
         assertThat(client.isClosedByBroker()).isTrue();
-    }
-
-    @Test
-    void theKeyIsRefusedWhereNodesLogInByScram() {
-        LoginSettings settings = new LoginSettings("SCRAM-SHA-256")
-                .options(SCRAM_SHA_256, "username=node password=secret")
-                .set(KEY, "true");
-
-        assertThatThrownBy(() -> settings.ofNode(SCRAM_SHA_256))
-                .hasMessageContaining("set listener.name.ext." + KEY + "=false");
-        assertThat(settings.set("listener.name.ext." + KEY, "false").ofNode(SCRAM_SHA_256))
-                .hasToString("SCRAM-SHA-256 as node");
     }
 
     /** Returns when the topic's partition has a leader. */

@@ -32,13 +32,15 @@ public final class SaslLogins implements Supplier<Login> {
      * @param security returns the cluster's current users and delegation tokens
      * @param listener the listener's name, for the metrics and the log
      * @param disconnects whether a connection ends when its password of SCRAM is deleted or replaced
+     * @param ofNodes this node's own login, if nodes connect to this listener
      */
     public SaslLogins(
             SaslSettings settings,
             Supplier<SecurityImage> security,
             Metrics metrics,
             String listener,
-            boolean disconnects) {
+            boolean disconnects,
+            Optional<ClientLogin> ofNodes) {
         this.settings = settings;
         byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);
@@ -48,7 +50,12 @@ public final class SaslLogins implements Supplier<Login> {
                 secret,
                 settings.delegationTokens().map(key -> new TokenLogins(key, security, System::currentTimeMillis)));
         this.tokenUsers = settings.tokens().map(TokenUsers::new);
-        this.connections = disconnects ? Optional.of(new ScramConnections(listener, security)) : Optional.empty();
+        Optional<String> userOfNodes = ofNodes.orElse(null) instanceof PasswordLogin own
+                        && own.mechanism().scram().isPresent()
+                ? Optional.of(own.user())
+                : Optional.empty();
+        this.connections =
+                disconnects ? Optional.of(new ScramConnections(listener, userOfNodes, security)) : Optional.empty();
     }
 
     /**

@@ -151,15 +151,6 @@ public final class SaslSettingsReader {
         String name = (String) value(key);
         SaslMechanism mechanism = SaslMechanism.named(name)
                 .orElseThrow(() -> WrongKeyException.of(key, name, names(Stream.of(SaslMechanism.values()))));
-        if (mechanism.scram().isPresent() && !isOfCommand() && disconnects()) {
-            // A node reads its own password only at its start, so it could not come back.
-            throw new WrongKeyException(
-                    keyOf(SCRAM_DISCONNECT),
-                    keyOf(SCRAM_DISCONNECT)
-                            + " would cut the nodes off from each other when their password changes, since "
-                            + key + " is " + name + "; set " + prefix + SCRAM_DISCONNECT
-                            + "=false, or let the nodes log in by another mechanism");
-        }
         if (!classes.of(mechanism).isEmpty()) {
             return PluginLogin.of(classes, mechanism);
         }

@@ -74,9 +74,9 @@ final class ScramServer implements SaslServer {
     public Optional<StoredPassword> storedPassword() {
         Challenged sent = challenged.orElseThrow();
         ScramUser user = new ScramUser(scram.type(), sent.client().user());
-        return sent.token().isPresent()
-                ? Optional.empty()
-                : sent.credential().map(credential -> new StoredPassword(user, credential));
+        return sent.credential()
+                .map(credential ->
+                        new StoredPassword(user, credential, sent.token().isPresent()));
     }
 
     private Step challenge(ClientFirst first) {

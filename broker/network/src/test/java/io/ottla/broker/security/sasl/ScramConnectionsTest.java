@@ -13,6 +13,7 @@ import io.ottla.controller.image.SecurityImage.ScramUser;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
 
@@ -20,7 +21,7 @@ import org.pcollections.TreePMap;
 class ScramConnectionsTest {
     private final List<String> ended = new ArrayList<>();
     private SecurityImage image = imageOf(password("alice", 1), password("bob", 1));
-    private final ScramConnections connections = new ScramConnections("CLIENTS", () -> image);
+    private final ScramConnections connections = new ScramConnections("CLIENTS", Optional.empty(), () -> image);
 
     @Test
     void aSnapshotEndsOnlyTheConnectionsWhosePasswordsDiffer() {
@@ -74,7 +75,8 @@ class ScramConnectionsTest {
         OctetString key = OctetString.copyOf(ByteBuffer.wrap(new byte[] {(byte) version}));
         return new StoredPassword(
                 new ScramUser(ScramMechanism.SCRAM_SHA_256.type(), user),
-                new ScramCredential(key, key, key, ScramMechanism.ITERATIONS_MIN));
+                new ScramCredential(key, key, key, ScramMechanism.ITERATIONS_MIN),
+                false);
     }
 
     private static SecurityImage imageOf(StoredPassword... passwords) {

@@ -243,7 +243,7 @@ class ScramServerTest {
 
         assertThat(done.user()).isEqualTo("alice");
         assertThat(done.lifeMs()).isEqualTo(45_000);
-        assertThat(server.storedPassword()).isEmpty();
+        assertThat(server.storedPassword().orElseThrow().isToken()).isTrue();
     }
 
     private static Step dialogue(ScramServer server, SaslClient client) throws Exception {

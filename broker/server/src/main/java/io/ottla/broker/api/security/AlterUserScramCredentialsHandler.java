@@ -33,8 +33,11 @@ import java.util.Optional;
 final class AlterUserScramCredentialsHandler
         implements ApiHandler<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponse> {
     private final Controller controller;
+    private final boolean removesTokens;
 
-    AlterUserScramCredentialsHandler(Controller controller) {
+    /** @param removesTokens whether a user's delegation tokens go with its last password */
+    AlterUserScramCredentialsHandler(Controller controller, boolean removesTokens) {
+        this.removesTokens = removesTokens;
         this.controller = controller;
     }
 
@@ -57,7 +60,7 @@ final class AlterUserScramCredentialsHandler
         List<Change> changes = changes(request);
         AuditedController.of(controller, context)
                 .submit(
-                        new AlterUserScramCredentials(changes),
+                        new AlterUserScramCredentials(changes, removesTokens),
                         new ControllerAnswer<>(
                                 responder,
                                 AlterUserScramCredentialsHandler::response,

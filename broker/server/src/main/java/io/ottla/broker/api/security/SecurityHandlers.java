@@ -4,6 +4,7 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.controller.Controller;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.DelegationTokenKeys;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import java.util.List;
 
 /** The handlers of the APIs for logins, credentials, access control lists and delegation tokens. */
@@ -15,7 +16,11 @@ public final class SecurityHandlers {
                 new SaslHandshakeHandler(),
                 new SaslAuthenticateHandler(controller::image),
                 new DescribeUserScramCredentialsHandler(controller::image),
-                new AlterUserScramCredentialsHandler(controller),
+                new AlterUserScramCredentialsHandler(
+                        controller,
+                        Boolean.parseBoolean(configs.given()
+                                .getOrDefault(OttlaConfigKeys.SCRAM_DISCONNECT, "")
+                                .strip())),
                 new DescribeAclsHandler(controller::image),
                 new CreateAclsHandler(controller),
                 new DeleteAclsHandler(controller),

@@ -36,7 +36,10 @@ class AlterUserScramCredentialsTest {
     /** Sends the request. Returns each user with the error, such as {@code alice NONE}. */
     private List<String> alter() {
         AlterUserScramCredentialsResponse response = Calls.call(
-                new AlterUserScramCredentialsHandler(controller), 0, request, AlterUserScramCredentialsResponse::read);
+                new AlterUserScramCredentialsHandler(controller, false),
+                0,
+                request,
+                AlterUserScramCredentialsResponse::read);
         return response.results().stream()
                 .map(result -> result.user() + " " + ErrorCode.forCode(result.errorCode()))
                 .toList();

@@ -5,6 +5,7 @@ import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.Visitor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 
 /**
  * The logins of a console with TLS. If a user's connections show the node's certificate, each check also connects to the
@@ -32,6 +33,11 @@ public record ConnectingLogins(ListenerLogins logins, ClusterClient.Home home, b
     @Override
     public boolean admitsAnonymous() {
         return logins.admitsAnonymous();
+    }
+
+    @Override
+    public List<?> storedFor(Proof proof) {
+        return logins.storedFor(proof);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.peer.client.Visitor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 
 /** The logins of one listener, as an HTTP port takes them. Thread-safe. */
@@ -30,6 +31,11 @@ public interface ListenerLogins {
      * @throws IOException if the proof cannot be checked at the moment
      */
     Visitor check(Proof proof, InetSocketAddress from) throws IOException;
+
+    /** Returns what the cluster stores to check this proof. When that changes, an earlier check no longer counts. */
+    default List<?> storedFor(Proof proof) {
+        return List.of();
+    }
 
     /** Returns empty if the request has nothing that could name its user. */
     default Optional<Proof> proofOf(HttpExchange exchange) {

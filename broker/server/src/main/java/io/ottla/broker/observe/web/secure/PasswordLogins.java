@@ -4,9 +4,13 @@ import io.ottla.broker.security.jaas.Credentials;
 import io.ottla.broker.security.sasl.PasswordLogin;
 import io.ottla.broker.security.sasl.SaslMechanism;
 import io.ottla.broker.security.sasl.SaslSettings;
+import io.ottla.controller.image.ScramMechanism;
 import io.ottla.controller.image.SecurityImage;
+import io.ottla.controller.image.SecurityImage.ScramUser;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Chooses the mechanisms by which an HTTP server logs in as a user. A listener may know some of its users by PLAIN, and
@@ -46,6 +50,17 @@ final class PasswordLogins {
         List<PasswordLogin> promising =
                 possible.stream().filter(login -> isKnown(login, user)).toList();
         return promising.isEmpty() ? possible.subList(0, 1) : promising;
+    }
+
+    /** Returns the stored passwords of this name, and the delegation token with this id. */
+    List<?> storedFor(String name) {
+        SecurityImage now = users.get();
+        return Stream.concat(
+                        Stream.of(ScramMechanism.values())
+                                .map(each -> now.scram().get(new ScramUser(each.type(), name))),
+                        Stream.of(now.tokens().get(name)))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     private boolean isKnown(PasswordLogin login, Credentials user) {

@@ -60,6 +60,13 @@ public final class SaslPortLogins implements ListenerLogins {
     }
 
     @Override
+    public List<?> storedFor(Proof proof) {
+        return proof instanceof Proof.Password password
+                ? passwords.storedFor(password.credentials().user())
+                : List.of();
+    }
+
+    @Override
     public Visitor check(Proof proof, InetSocketAddress from) throws IOException {
         var client = new ConnectionInfo(-1, source.name(), from, from, new Attachments(refusals, ""));
         String refusal = "Authentication failed: this port takes only " + wanted();

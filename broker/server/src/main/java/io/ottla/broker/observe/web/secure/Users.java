@@ -10,6 +10,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,7 +31,7 @@ public final class Users<T> {
      */
     static final long IN_USE_MS = 10_000;
 
-    /** The time after which the server checks a proof again. So a changed password holds within a minute. */
+    /** The time after which the server checks a proof again. So a change at a plug-in holds within a minute. */
     static final long CHECKED_MS = 40_000;
 
     /** After this time without a request, a user is forgotten. Each old token would otherwise stay in memory. */
@@ -62,9 +63,10 @@ public final class Users<T> {
         }
     }
 
-    private record User<T>(Visitor visitor, T value, long checkedAtMs, long usedAtMs) {
+    /** @param stored the result of {@link ListenerLogins#storedFor} before the last check */
+    private record User<T>(Visitor visitor, T value, List<?> stored, long checkedAtMs, long usedAtMs) {
         User<T> usedAt(long nowMs) {
-            return new User<>(visitor, value, checkedAtMs, nowMs);
+            return new User<>(visitor, value, stored, checkedAtMs, nowMs);
         }
 
         /** The last check seems to be in the future if the clock was set back. */
@@ -93,7 +95,8 @@ public final class Users<T> {
     }
 
     /**
-     * Finds the user of a request. Checks the proof if that was not done lately, or if its token has expired.
+     * Finds the user of a request. Checks the proof if that was not done lately, if its token has expired, or if
+     * the stored password has changed.
      *
      * @param from the address of the HTTP client
      * @throws RefusedLoginException when the listener refuses the proof
@@ -103,7 +106,9 @@ public final class Users<T> {
         long nowMs = clockMs.getAsLong();
         User<T> user = known.computeIfPresent(
                 hash(proof), (unused, found) -> keeper.isRefused(found.value()) ? null : found.usedAt(nowMs));
-        return user == null || user.needsCheck(nowMs) ? logIn(proof, from) : user.value();
+        return user == null || user.needsCheck(nowMs) || !user.stored().equals(logins.storedFor(proof))
+                ? logIn(proof, from)
+                : user.value();
     }
 
     /** Like {@link #find}, but always checks the proof. So a password that has just been changed is refused. */
@@ -118,6 +123,7 @@ public final class Users<T> {
     public T renew(Proof earlier, Proof proof, InetSocketAddress from) throws IOException, TooManyUsersException {
         String key = hash(proof);
         long nowMs = clockMs.getAsLong();
+        List<?> stored = logins.storedFor(proof);
         Visitor visitor;
         try {
             visitor = logins.check(proof, from);
@@ -130,19 +136,20 @@ public final class Users<T> {
             makeRoom(visitor.name(), nowMs);
         }
         // Several requests may have logged in at the same time. They share what the first one has made.
-        return known.compute(key, (unused, present) -> keep(present == null ? replaced : present, visitor, nowMs))
+        return known.compute(
+                        key, (unused, present) -> keep(present == null ? replaced : present, visitor, stored, nowMs))
                 .value();
     }
 
     /** @param before null for a new user */
-    private User<T> keep(User<T> before, Visitor visitor, long checkedAtMs) {
+    private User<T> keep(User<T> before, Visitor visitor, List<?> stored, long checkedAtMs) {
         if (before == null
                 || keeper.isRefused(before.value())
                 || !before.visitor().principal().hasSameRightsAs(visitor.principal())) {
-            return new User<>(visitor, keeper.create(visitor), checkedAtMs, checkedAtMs);
+            return new User<>(visitor, keeper.create(visitor), stored, checkedAtMs, checkedAtMs);
         }
         before.visitor().renew(visitor);
-        return new User<>(before.visitor(), before.value(), checkedAtMs, checkedAtMs);
+        return new User<>(before.visitor(), before.value(), stored, checkedAtMs, checkedAtMs);
     }
 
     /** Returns the user if the listener has accepted this proof before. Checks nothing, not even a token's expiry. */
