@@ -70,7 +70,7 @@ class Plain(ClusterTest):
 
     def test_a_single_node_takes_settings_as_text_and_grows_with_node_ports(self) -> None:
         text = 'a "b" \\n $(POD_NAME) {{ .x }} # ä'
-        self.roll_out(replicas=1, controllers=1, external={"enabled": True}, jvmOptions="-Dtext=$(POD_NAME)$$",
+        self.roll_out(replicas=1, controllers=1, external={"enabled": True, "insecure": True}, jvmOptions="-Dtext=$(POD_NAME)$$",
                       config={"sasl.kerberos.kinit.cmd": text, "log.retention.bytes": 10_000_000_000})
         settings = self.admin("describe_configs", ConfigResource("broker", "0"))
         self.assertEqual(settings["sasl.kerberos.kinit.cmd"].value, text)
@@ -180,7 +180,8 @@ class Secure(ClusterTest):
         self.release.call("POST", "secrets", {"metadata": {"name": "mine"}, "stringData": USERS})
         host = "kafka-{id}.outside.test"
         self.install(auth={"existingSecret": "mine", "acls": True},
-                     external={"enabled": True, "type": "LoadBalancer", "host": host, "port": 9095, "annotations": {"host": host}},
+                     external={"enabled": True, "type": "LoadBalancer", "host": host, "port": 9095, "annotations": {"host": host},
+                               "insecure": True},
                      config={"config.providers": "env",
                              "config.providers.env.class": "org.apache.kafka.common.config.provider.EnvVarConfigProvider"})
         self.client["bootstrap.servers"] = "kafka-0.outside.test:9095"

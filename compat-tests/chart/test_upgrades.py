@@ -33,6 +33,13 @@ class Upgrades(unittest.TestCase):
         pod = self.release.get("cronjobs/ottla-backup")["spec"]["jobTemplate"]["spec"]["template"]
         self.release.call("POST", "pods", pod | {"metadata": {"name": "backup"}})
 
+    def test_acls_come_to_a_cluster_with_users_only_on_request(self) -> None:
+        users = {"users": {"admin": "a"}}
+        self.install(auth=users | {"acls": False})
+        self.assert_refused("has users but no ACLs", auth=users | {"acls": None})
+        self.release.apply(auth=users | {"acls": True})
+        self.release.apply(auth=users | {"acls": None})
+
     def test_a_further_host_keeps_the_authority(self) -> None:
         self.install(tls={"enabled": True})
         [old] = self.release.get("secrets?fieldSelector=type=kubernetes.io/tls")["items"]

@@ -17,6 +17,11 @@ def pod(*options: str, **values: object) -> Json:
     return dict(render(*options, **values)["StatefulSet/ottla"]["spec"]["template"]["spec"])
 
 
+def settings(**values: object) -> dict[str, str]:
+    [lines] = [each["data"]["server.properties"] for each in render(**values).values() if each["kind"] == "ConfigMap"]
+    return dict(line.split("=", 1) for line in lines.splitlines())
+
+
 def notes(values: str) -> str:
     return helm("install", "ottla", CHART, "--dry-run=client", "--set", values, values={}).partition("NOTES:")[2]
 
@@ -56,6 +61,25 @@ class Values(unittest.TestCase):
         [lines] = [each["data"]["server.properties"] for each in objects.values() if each["kind"] == "ConfigMap"]
         self.assertEqual(lines.splitlines()[-6:],
                          ["big=10000000000", "list=a,b", "num.partitions=6", "off=false", r'text=\u0020\"a\"\\\nb\"', "zero=0"])
+
+    def test_users_imply_acls(self) -> None:
+        for auth in ({"users": {"admin": "a"}}, {"existingSecret": "mine"}):
+            self.assertIn("authorizer.class.name", settings(auth=auth))
+        self.assertNotIn("authorizer.class.name", settings())
+        # A node refuses super.users without an authorizer, unless the authorizer is set to nothing.
+        self.assertEqual(settings(auth={"users": {"admin": "a"}, "acls": False})["authorizer.class.name"], "")
+
+    def test_clients_create_no_topics_by_using_them(self) -> None:
+        self.assertEqual(settings()["auto.create.topics.enable"], "false")
+        self.assertEqual(settings(config={"auto.create.topics.enable": True})["auto.create.topics.enable"], "true")
+
+    def test_the_nodes_and_prometheus_get_the_same_token(self) -> None:
+        monitoring = {"podMonitor": True, "tokenSecret": "scraper"}
+        source = {"name": "scraper", "key": "token"}
+        self.assertIn({"name": "KAFKA_OTTLA_METRICS_SECRET", "valueFrom": {"secretKeyRef": source}},
+                      pod(monitoring=monitoring)["containers"][0]["env"])
+        [endpoint] = render(monitoring=monitoring)["PodMonitor/ottla"]["spec"]["podMetricsEndpoints"]
+        self.assertEqual(endpoint["authorization"], {"credentials": source})
 
     def test_a_backup_adds_a_cron_job_and_leaves_the_nodes_alone(self) -> None:
         backup = {"schedule": "0 * * * *", "maxAge": "3h", "bucket": "s3://b/p", "storeSecret": "keys", "extraArgs": ["--exclude=a$(B)"]}
@@ -184,6 +208,8 @@ class Values(unittest.TestCase):
             "tls.existingSecret=mine": "set tls.enabled=true",
             "external.host=one.test:9092": "without a port",
             "external.enabled=true,external.type=LoadBalancer": "a name of its own",
+            "external.enabled=true": "without TLS or without logins",
+            "external.enabled=true,auth.users.admin=a": "without TLS or without logins",
             "external.enabled=true,tls.enabled=true": "needs the outside addresses",
             "config.log.dirs=/tmp": "the chart decides log.dirs",
             "plugins.a.image=b": "an image and a path",

@@ -17,7 +17,7 @@ TIMEOUTS = {"controller.quorum.fetch.timeout.ms": 20_000, "controller.quorum.ele
 # TLS is left out, since it doubles the time of an emulated start.
 VALUES: Json = {
     "image": {"repository": "localhost/ottla", "tag": "kubelet", "pullPolicy": "Never"},
-    "auth": {"users": {"admin": "secret"}, "acls": True}, "external": {"enabled": True},
+    "auth": {"users": {"admin": "secret"}, "acls": True}, "external": {"enabled": True, "insecure": True},
     "storage": {"size": "1Gi"}, "resources": {"limits": {"memory": "1280Mi"}},
     "jvmOptions": "-XX:TieredStopAtLevel=1", "config": TIMEOUTS}
 # In the order of a rolling restart.

@@ -48,12 +48,14 @@ auth:
   existingSecret: ""
   # The users that may do everything. Nodes log in to each other as the first.
   admins: [admin]
-  # true lets the other users do only what access control lists allow.
-  acls: false
+  # The other users may do only what access control lists allow. false lets each user do everything.
+  acls: null
 
 # A Service for each node, for clients outside Kubernetes. In "host" and "annotations", {id} stands for the node's id.
 external:
   enabled: false
+  # true allows that without TLS or without users.
+  insecure: false
   # NodePort or LoadBalancer
   type: NodePort
   # The host that clients are sent to. With NodePort, the default is the IP address of the pod's machine.
@@ -84,6 +86,8 @@ monitoring:
   # Makes a PodMonitor for the Prometheus Operator.
   podMonitor: false
   interval: 30s
+  # A Secret with the key "token". With users, only a scraper with this token sees the names of topics, groups and users.
+  tokenSecret: ""
   # The text of a PrometheusRule: --set-file monitoring.alerts=package/monitoring/alerts.yml
   alerts: ""
   # The text of a ConfigMap for Grafana's sidecar: --set-file monitoring.dashboard=package/monitoring/dashboard.json

@@ -84,6 +84,9 @@
     {{- if and $tls.enabled (not (or $external.host $tls.existingSecret $tls.extraHosts)) }}
       {{- fail "the certificate needs the outside addresses; set external.host, or list the machines' IP addresses in tls.extraHosts" }}
     {{- end }}
+    {{- if and (ne (include "ottla.protocol" .) "SASL_SSL") (not $external.insecure) }}
+      {{- fail "external.enabled would open the cluster to the outside without TLS or without logins; set tls.enabled and auth.users, or external.insecure=true" }}
+    {{- end }}
   {{- end }}
 {{- end }}
 
@@ -124,11 +127,27 @@
   {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "ottla.name" .) }}
     {{- include "ottla.checkFounding" (list $ (first .spec.volumeClaimTemplates)) }}
     {{- include "ottla.checkStorage" (list $ (first .spec.volumeClaimTemplates).spec) }}
+    {{- include "ottla.checkAclsAreChosen" (list $ .spec.template.spec.volumes) }}
     {{- if and .status.replicas (not $.Values.stopped) }}
       {{- include "ottla.checkNodesStillMeet" (list $ .metadata.annotations) }}
       {{- $restarts := ne (get .metadata.annotations "ottla.io/pod") (include "ottla.pod" $ | sha256sum) }}
       {{- if and $restarts (not $.Values.restartWhileUnready) }}
         {{- include "ottla.checkReady" (list $ (min .spec.replicas $.Values.replicas)) }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/* ACLs that come by default would lock out the users of a cluster without ACLs. Takes the context, and the pods' volumes. */}}
+{{- define "ottla.checkAclsAreChosen" -}}
+  {{- $root := first . }}
+  {{- if and (include "ottla.usersSecret" $root) (kindIs "invalid" $root.Values.auth.acls) }}
+    {{- range last . }}
+      {{- if eq .name "config" }}
+        {{- $settings := lookup "v1" "ConfigMap" $root.Release.Namespace .configMap.name | dig "data" "server.properties" "" }}
+        {{- if and (contains "super.users=" $settings) (not (regexMatch "authorizer.class.name=\\w" $settings)) }}
+          {{- fail "this cluster has users but no ACLs, so each user may do everything. Set auth.acls=true, after which all but the administrators need ACLs, or auth.acls=false" }}
+        {{- end }}
       {{- end }}
     {{- end }}
   {{- end }}

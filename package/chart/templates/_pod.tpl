@@ -127,6 +127,10 @@ resources:
 {{- define "ottla.env" -}}
 - name: POD_NAME
   valueFrom: {fieldRef: {fieldPath: metadata.name}}
+{{- with .Values.monitoring.tokenSecret }}
+- name: KAFKA_OTTLA_METRICS_SECRET
+  valueFrom: {secretKeyRef: {name: {{ quote . }}, key: token}}
+{{- end }}
 {{- with .Values.rackLabel }}
 - name: POD_RACK
   valueFrom: {fieldRef: {fieldPath: "metadata.labels['{{ . }}']"}}

@@ -12,6 +12,8 @@ transaction.state.log.replication.factor: {{ $copies }}
 transaction.state.log.min.isr: {{ $inSync }}
 share.coordinator.state.topic.replication.factor: {{ $copies }}
 share.coordinator.state.topic.min.isr: {{ $inSync }}
+{{- /* A misspelt name or an early consumer would create a topic with the wrong settings. */}}
+auto.create.topics.enable: false
 {{- /* Pods with empty volumes found no cluster without an absent pod, whose volume may have the old one. */}}
 ottla.founding.timeout.ms: "9223372036854775807"
 {{- if include "ottla.usersSecret" . }}
@@ -20,8 +22,8 @@ sasl.enabled.mechanisms: PLAIN,SCRAM-SHA-256,SCRAM-SHA-512
 listener.name.internal.ssl.client.auth: required
 listener.name.controller.ssl.client.auth: required
 {{- end }}
-{{- if .Values.auth.acls }}
-authorizer.class.name: org.apache.kafka.metadata.authorizer.StandardAuthorizer
+{{- if include "ottla.usersSecret" . }}
+authorizer.class.name: {{ eq (toString .Values.auth.acls) "false" | ternary "" "org.apache.kafka.metadata.authorizer.StandardAuthorizer" | quote }}
 {{- end }}
 {{- end }}
 

@@ -10,6 +10,10 @@ spec:
   podMetricsEndpoints:
     - port: metrics
       interval: {{ $monitoring.interval }}
+      {{- with $monitoring.tokenSecret }}
+      authorization:
+        credentials: {name: {{ quote . }}, key: token}
+      {{- end }}
       # A pod keeps its name when it restarts, but not its address.
       relabelings:
         - {action: replace, sourceLabels: [__meta_kubernetes_pod_name], targetLabel: instance}
