@@ -3,10 +3,13 @@ package io.ottla.broker.config;
 import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.console.oidc.OidcSettings;
+import io.ottla.broker.observe.prometheus.NameGuard;
 import io.ottla.broker.observe.web.KnownHosts;
 import io.ottla.broker.security.sasl.SaslSettingsReader;
+import io.ottla.controller.access.AccessKeys;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.RackRanges;
+import io.ottla.controller.configdef.Secret;
 import io.ottla.controller.configdef.ShareGroupDefaults;
 import io.ottla.controller.decide.ExpectedBrokers;
 import io.ottla.controller.driver.MetadataCheck;
@@ -14,6 +17,7 @@ import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.raft.RaftTimeouts;
 import io.ottla.plugin.PluginThreads;
 import io.ottla.storage.budget.StateBudget;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +32,12 @@ final class OttlaKeys {
 
     /** The address that serves metrics over HTTP; none unless it is set. */
     static final String METRICS_LISTENER = "ottla.metrics.listener";
+
+    /** Whether a node with logins or an authorizer keeps the names of topics, groups and users out of its metrics. */
+    static final String METRICS_NAMES_GUARD_ENABLE = "ottla.metrics.names.guard.enable";
+
+    /** The bearer token of the scrapers that get those names all the same. */
+    static final String METRICS_SECRET = "ottla.metrics.secret";
 
     /** How many of the largest topics and lags have time series of their own in the metrics. */
     static final String METRICS_SERIES_MAX = "ottla.metrics.series.max";
@@ -111,6 +121,9 @@ final class OttlaKeys {
             DISK_RESERVE_BYTES,
             METRICS_LISTENER,
             METRICS_SERIES_MAX,
+            METRICS_NAMES_GUARD_ENABLE,
+            METRICS_SECRET,
+            OpenDoors.KEY,
             TRAFFIC_ACCOUNTING_ENABLE,
             CONSOLE_LISTENER,
             SCHEMAS_LISTENER,
@@ -247,6 +260,15 @@ final class OttlaKeys {
         };
     }
 
+    static NameGuard metricsGuard(Map<String, String> given, List<Listener> listeners) {
+        boolean isOn = flag(given, METRICS_NAMES_GUARD_ENABLE, given.containsKey(METRICS_SECRET));
+        String secret = given.getOrDefault(METRICS_SECRET, "");
+        boolean areNamesPrivate = AccessKeys.policy(given).isPresent()
+                || listeners.stream().anyMatch(listener -> PortSource.needsLogin(listener, given))
+                || !secret.isBlank();
+        return new NameGuard(isOn && areNamesPrivate, new Secret(secret));
+    }
+
     static int metricsSeriesMax(Map<String, String> given) {
         OptionalLong max = number(given, METRICS_SERIES_MAX, "a whole number, at least 0");
         return (int) Math.min(Integer.MAX_VALUE, max.orElse(DEFAULT_SERIES_MAX));
@@ -256,7 +278,7 @@ final class OttlaKeys {
     static Optional<Endpoint> consoleListener(Map<String, String> given, NodeSettings node, NetworkSettings network) {
         Optional<Endpoint> found = ofBroker(CONSOLE_LISTENER, given, node);
         if (found.isPresent()) {
-            Listener unused = network.consoleSource(given);
+            OpenDoors.checkConsole(found.get(), network.consoleSource(given), given);
             Writes unusedWrites = consoleWrites(given);
             Optional<OidcSettings> unusedSignOn = consoleSignOn(given, network);
         }

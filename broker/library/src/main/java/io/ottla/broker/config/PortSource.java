@@ -62,9 +62,8 @@ enum PortSource {
         Comparator<Listener> order = Comparator.comparing((Listener listener) -> !needsOnlyPassword(listener, given))
                 .thenComparingInt(listener -> STRICTEST_FIRST.indexOf(listener.securityProtocol()))
                 .thenComparing(listener -> listener.name().equals(betweenBrokers));
-        List<Listener> withUsers = among.stream()
-                .filter(listener -> listener.securityProtocol().authenticated() || needsCertificate(listener, given))
-                .toList();
+        List<Listener> withUsers =
+                among.stream().filter(listener -> needsLogin(listener, given)).toList();
         List<Listener> candidates =
                 (withUsers.isEmpty() ? among : withUsers).stream().sorted(order).toList();
         return candidates.stream()
@@ -99,6 +98,11 @@ enum PortSource {
         return listener.security() instanceof Security.Sasl sasl
                 && sasl.logins().mechanisms().stream().anyMatch(SaslMechanism::hasPasswords)
                 && !needsCertificate(listener, given);
+    }
+
+    /** True if each client of the listener must log in, or show a certificate. */
+    static boolean needsLogin(Listener listener, Map<String, String> given) {
+        return listener.securityProtocol().authenticated() || needsCertificate(listener, given);
     }
 
     private static boolean needsCertificate(Listener listener, Map<String, String> given) {

@@ -1,5 +1,6 @@
 package io.ottla.broker.config;
 
+import io.ottla.broker.security.sasl.SaslSettingsReader;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -67,6 +68,18 @@ public final class SafeDefaults {
                 "A record that a share group gives up is kept in the topic dlq.of.TOPIC, which never expires"),
 
         // Access
+        new Row(
+                SaslSettingsReader.SCRAM_DISCONNECT,
+                "true",
+                "Deleting or replacing a SCRAM password closes its connections, and a removed user loses its delegation tokens"),
+        new Row(
+                OttlaKeys.METRICS_NAMES_GUARD_ENABLE,
+                "true",
+                "With logins or an authorizer, the Prometheus metrics name topics, groups and users only to a scraper that has ottla.metrics.secret"),
+        new Row(
+                OpenDoors.KEY,
+                "true",
+                "A node refuses to start with ssl.client.auth but no trust store, or with logins and super.users but no authorizer"),
     };
 
     private SafeDefaults() {}

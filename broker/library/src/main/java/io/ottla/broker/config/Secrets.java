@@ -32,6 +32,7 @@ public final class Secrets {
         String general = OttlaKeys.ofSource(key).orElse(ListenerKey.generalOf(key));
         return TierKeys.LOGIN.contains(general)
                 || general.equals(OidcSettings.CLIENT_SECRET)
+                || general.equals(OttlaKeys.METRICS_SECRET)
                 || ConfigDefinitions.broker()
                         .find(general)
                         .filter(ConfigKey::sensitive)
@@ -86,7 +87,7 @@ public final class Secrets {
         return Stream.of(
                         ofKafka,
                         TierKeys.LOGIN.stream(),
-                        Stream.of(OidcSettings.CLIENT_SECRET),
+                        Stream.of(OidcSettings.CLIENT_SECRET, OttlaKeys.METRICS_SECRET),
                         OF_OTHER_STORES.stream())
                 .flatMap(keys -> keys)
                 .filter(key -> dotted.contains(key.replace(TierKeys.STORAGE, "") + "="))

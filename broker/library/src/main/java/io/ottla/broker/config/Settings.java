@@ -7,6 +7,7 @@ import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.console.oidc.OidcSettings;
+import io.ottla.broker.observe.prometheus.NameGuard;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.broker.transaction.GuardSettings;
 import io.ottla.controller.configdef.BrokerConfigs;
@@ -121,6 +122,11 @@ public record Settings(
     /** True if a broker counts the traffic of each user and client id. */
     public boolean accountsTraffic() {
         return OttlaKeys.accountsTraffic(configs.given());
+    }
+
+    /** Says who sees the names of topics, groups and users in the metrics. */
+    public NameGuard metricsGuard() {
+        return OttlaKeys.metricsGuard(configs.given(), network.listeners());
     }
 
     /** The compressed batches whose records the broker checks. */

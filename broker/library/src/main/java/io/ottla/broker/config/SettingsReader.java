@@ -96,6 +96,7 @@ final class SettingsReader {
     private void checkEffects() {
         Refusals.check(keys, values, listeners);
         new ProtectingKeys(keys, listeners).check();
+        OpenDoors.checkAuthorizer(keys.values(), listeners);
         KeysWithoutEffect.warning(keys.values()).ifPresent(keys.warnings()::add);
         KeysWithoutEffect.accessWarning(keys.values()).ifPresent(keys.warnings()::add);
         ForbiddenProvider.refusalOfChange(keys.values()).ifPresent(keys.warnings()::add);
@@ -210,15 +211,7 @@ final class SettingsReader {
         BrokerSettings broker = BrokerSettings.of(values, given);
         OttlaKeys.flag(given, ExpectedBrokers.KEY, false);
         OttlaKeys.flag(given, AutoMinInSync.KEY, false);
-        HostNames.further(given);
-        OttlaKeys.compressionCheck(given);
-        OttlaKeys.scrubIntervalMs(given);
-        OttlaKeys.tombstoneHoldMs(given);
-        OttlaKeys.retainsFromArrival(given);
-        OttlaKeys.journalBytesMax(given);
-        OttlaKeys.stateBytesMax(given);
-        OttlaKeys.accountsTraffic(given);
-        OttlaKeys.flag(given, OttlaConfigKeys.ACKS_ALL_FLUSH, false);
+        checkKeysThatAreReadLater(given);
         int metricsSeriesMax = OttlaKeys.metricsSeriesMax(given);
         GroupCoordinatorSettings groups = GroupCoordinatorSettings.of(values, given);
         TransactionCoordinatorSettings transactions = TransactionCoordinatorSettings.of(values, given);
@@ -239,5 +232,18 @@ final class SettingsReader {
                 transactionGuards,
                 configs,
                 List.copyOf(keys.warnings()));
+    }
+
+    private static void checkKeysThatAreReadLater(Map<String, String> given) {
+        HostNames.further(given);
+        OttlaKeys.compressionCheck(given);
+        OttlaKeys.scrubIntervalMs(given);
+        OttlaKeys.tombstoneHoldMs(given);
+        OttlaKeys.retainsFromArrival(given);
+        OttlaKeys.journalBytesMax(given);
+        OttlaKeys.stateBytesMax(given);
+        OttlaKeys.accountsTraffic(given);
+        OttlaKeys.flag(given, OttlaConfigKeys.ACKS_ALL_FLUSH, false);
+        OttlaKeys.flag(given, OttlaKeys.METRICS_NAMES_GUARD_ENABLE, false);
     }
 }

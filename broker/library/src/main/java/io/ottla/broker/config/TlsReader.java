@@ -38,7 +38,9 @@ final class TlsReader {
      */
     static TlsSettings read(
             String listener, SecurityProtocol protocol, Map<String, String> given, TlsSettings.Use use) {
-        return new TlsReader(listener, given).settings(listener, protocol, use);
+        TlsSettings settings = new TlsReader(listener, given).settings(listener, protocol, use);
+        OpenDoors.checkTrust(settings, given);
+        return settings;
     }
 
     /** Reads the settings as those of a listener for clients. */

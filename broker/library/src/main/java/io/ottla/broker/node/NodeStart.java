@@ -221,7 +221,8 @@ public final class NodeStart {
         Endpoint wanted = settings.metricsListener().get();
         Readiness asked = new Readiness(node.progress()::step);
         readiness = Optional.of(asked);
-        MetricsEndpoint opened = MetricsEndpoint.open(wanted.host(), wanted.port(), node.metrics(), asked::lacking);
+        MetricsEndpoint opened = MetricsEndpoint.open(
+                wanted.host(), wanted.port(), node.metrics(), settings.metricsGuard(), asked::lacking);
         node.parts().add("The metrics endpoint", opened::close);
         opened.noteRefusalsIn(node.refusals());
         ScrapedValues values = new ScrapedValues(settings.metricsSeriesMax(), node.clockMs());

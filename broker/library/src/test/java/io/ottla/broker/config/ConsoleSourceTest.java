@@ -26,6 +26,7 @@ class ConsoleSourceTest {
                 .set("inter.broker.listener.name", "A")
                 .set("sasl.enabled.mechanisms", "SCRAM-SHA-512")
                 .set("ssl.keystore.location", "keys.p12")
+                .set("ssl.truststore.location", "trust.p12")
                 .set("ottla.console.listener", ":9405");
     }
 

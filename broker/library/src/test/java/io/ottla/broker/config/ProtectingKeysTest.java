@@ -194,7 +194,7 @@ class ProtectingKeysTest {
         "KAFKA_SSL_ENABLED=true",
         "ssl.enabled.mechanisms=TLSv1.3",
         "KAFKA_SASL_OAUTHBEARER_EXPECTED_SCOPE=test",
-        "listener.name.sasl_ssl.ssl.client.auth=required&ssl.client.authentication=REQUIRED",
+        "listener.name.sasl_ssl.ssl.client.auth=required&ssl.client.authentication=REQUIRED&ssl.truststore.location=trust.p12",
         "KAFKA_LISTENERS=SASL_PLAINTEXT://:9092&KAFKA_SSL_ENABLED=false",
         "sasl.enabled.mechanism=SCRAM-SHA-256",
         "listener.name.old.ssl.client.auth=required",

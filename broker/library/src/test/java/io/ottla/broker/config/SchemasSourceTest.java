@@ -16,6 +16,7 @@ class SchemasSourceTest {
                 .set("inter.broker.listener.name", "A")
                 .set("sasl.enabled.mechanisms", "SCRAM-SHA-512")
                 .set("ssl.keystore.location", "keys.p12")
+                .set("ssl.truststore.location", "trust.p12")
                 .set("listener.name." + withCertificates + ".ssl.client.auth", "required")
                 .set("ottla.schemas.listener", ":0");
     }

@@ -60,7 +60,7 @@ final class LogFiles {
     /** Returns an appender for the file. If the file cannot be opened, the appender is not started. */
     private static Appender<ILoggingEvent> open(LoggerContext context, Path file) {
         RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>() {
-            /** Runs at the start, and after each roll. Logback alone would let all users read the file. */
+            // Runs at the start, and after each roll. Logback alone would let all users read the file.
             @Override
             public void openFile(String name) throws IOException {
                 ClosedPaths.createPrivateFolders(file.toAbsolutePath().getParent());

@@ -81,6 +81,7 @@ class HttpsTest {
         Settings settings = settings("SSL", folder.resolve("keys.p12"))
                 .set("advertised.listeners", "SSL://one.kafka.example:9092")
                 .set("ottla.console.listener", "0.0.0.0:0")
+                .set("ottla.console.logins.listener", "SSL")
                 .build();
         try (Ottla broker = Ottla.start(settings)) {
             assertThat(broker.consoleEndpoint().orElseThrow().host()).isEqualTo("one.kafka.example");

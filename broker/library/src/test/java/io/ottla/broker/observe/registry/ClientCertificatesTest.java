@@ -144,6 +144,7 @@ class ClientCertificatesTest {
         Settings settings = settings("SSL", clientAuth)
                 .set("super.users", "User:node")
                 .set("ottla.console.listener", "0.0.0.0:0")
+                .set("ottla.console.logins.listener", "EXT")
                 .set("ottla.console.writes", "all")
                 .build();
         try (LogLines log = new LogLines("io.ottla")) {

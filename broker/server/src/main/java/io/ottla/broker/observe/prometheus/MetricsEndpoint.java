@@ -64,6 +64,7 @@ public final class MetricsEndpoint implements AutoCloseable {
     private static final int SECTION_BYTES = 2 << 20;
 
     private final Metrics metrics;
+    private final NameGuard guard;
     /** Reads the metrics that are measured only when a client asks for the page. */
     private volatile Supplier<List<Sample>> scraped = List::of;
 
@@ -86,8 +87,9 @@ public final class MetricsEndpoint implements AutoCloseable {
     private final ExpositionFormatWriter text = PrometheusTextFormatWriter.create();
     private final ExpositionFormatWriter openMetrics = OpenMetricsTextFormatWriter.create();
 
-    private MetricsEndpoint(Metrics metrics, Supplier<Optional<String>> lacking, HttpPort listener) {
+    private MetricsEndpoint(Metrics metrics, NameGuard guard, Supplier<Optional<String>> lacking, HttpPort listener) {
         this.metrics = metrics;
+        this.guard = guard;
         this.lacking = lacking;
         this.listener = listener;
     }
@@ -100,7 +102,8 @@ public final class MetricsEndpoint implements AutoCloseable {
      * @param lacking returns what the node lacks to be ready, in words; empty when it is ready. Called on any thread
      * @throws IOException when it cannot listen there
      */
-    public static MetricsEndpoint open(String host, int port, Metrics metrics, Supplier<Optional<String>> lacking)
+    public static MetricsEndpoint open(
+            String host, int port, Metrics metrics, NameGuard guard, Supplier<Optional<String>> lacking)
             throws IOException {
         HttpPort listener;
         try {
@@ -112,7 +115,7 @@ public final class MetricsEndpoint implements AutoCloseable {
                             + BindFailure.reason(e, "the key ottla.metrics.listener, or --metrics for a cluster"),
                     e);
         }
-        MetricsEndpoint endpoint = new MetricsEndpoint(metrics, lacking, listener);
+        MetricsEndpoint endpoint = new MetricsEndpoint(metrics, guard, lacking, listener);
         listener.start(endpoint::handle);
         return endpoint;
     }
@@ -155,9 +158,16 @@ public final class MetricsEndpoint implements AutoCloseable {
             sendLine(exchange, HttpURLConnection.HTTP_OK, "alive");
         } else if (path.startsWith(READY_PATH)) {
             sendReadiness(exchange);
+        } else if (sightOf(exchange) == NameGuard.Sight.NOTHING) {
+            exchange.setHeader("WWW-Authenticate", "Bearer realm=\"Ottla\", error=\"invalid_token\"");
+            sendLine(exchange, HttpURLConnection.HTTP_UNAUTHORIZED, "the token differs from ottla.metrics.secret");
         } else {
             sendMetrics(exchange);
         }
+    }
+
+    private NameGuard.Sight sightOf(HttpExchange exchange) {
+        return guard.sightOf(exchange.header("Authorization"));
     }
 
     private static void sendLine(HttpExchange exchange, int status, String line) throws IOException {
@@ -211,8 +221,10 @@ public final class MetricsEndpoint implements AutoCloseable {
             ByteArrayOutputStream body = new ByteArrayOutputStream();
             List<Sample> samples = new ArrayList<>(metrics.snapshot());
             samples.addAll(scraped.get());
-            format.write(body, Exposition.of(samples));
-            PageSection first = firstSection.get();
+            boolean hasNames = sightOf(exchange) == NameGuard.Sight.NAMES;
+            format.write(body, Exposition.of(hasNames ? samples : NameGuard.withoutNames(samples)));
+            // The labels of metrics that clients have pushed may hold anything.
+            PageSection first = hasNames ? firstSection.get() : PageSection.EMPTY;
             if (first == PageSection.EMPTY) {
                 exchange.send(HttpURLConnection.HTTP_OK, format.getContentType(), body.toByteArray());
                 return Optional.empty();

@@ -37,7 +37,7 @@ class MetricsEndpointTest {
 
     private MetricsEndpoint open(int port) {
         try {
-            return MetricsEndpoint.open("localhost", port, metrics, () -> lacking);
+            return MetricsEndpoint.open("localhost", port, metrics, NameGuard.NONE, () -> lacking);
         } catch (IOException e) {
             throw new AssertionError(e);
         }
@@ -167,7 +167,7 @@ class MetricsEndpointTest {
     void aTakenPortIsNamed() {
         int port = endpoint.port();
 
-        assertThatThrownBy(() -> MetricsEndpoint.open("localhost", port, metrics, Optional::empty))
+        assertThatThrownBy(() -> MetricsEndpoint.open("localhost", port, metrics, NameGuard.NONE, Optional::empty))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith(
                         "metrics cannot be served at localhost:" + port + ": another program has the port");
