@@ -58,7 +58,6 @@ async function open (status, fetch = async () => ({ ok: false, status, json: asy
     clearTimeout () {},
     setTimeout: run => timers.push(run),
     AbortController,
-    BroadcastChannel: class { postMessage () {} },
     AbortSignal: { any: signals => AbortSignal.any(signals), timeout: () => deadlines[deadlines.push(new AbortController()) - 1].signal },
     URLSearchParams,
     TextDecoderStream,

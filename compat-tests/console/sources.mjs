@@ -34,5 +34,5 @@ export function network (answer, address = ADDRESS) {
     return answer(request.url.replace(origin + pathname, ''), request)
   }
   const location = { origin, pathname, search, hash, replace: next => { location.replacement = next } }
-  return { location, URL, Request: PageRequest, fetch }
+  return { location, URL, Request: PageRequest, fetch, BroadcastChannel: class { postMessage () {} } }
 }
