@@ -116,7 +116,7 @@ public final class KeySample {
                 .findFirst();
     }
 
-    /** Returns the partitioner that is proven to explain all keys, for a topic with an unknown number of partitions. */
+    /** Returns the partitioner that is proven by the keys, for a topic with an unknown number of partitions. */
     public Optional<Partitioner> partitionerOfAnyCount() {
         for (int count = 2; count <= TRIED_COUNT_MAX; count++) {
             for (Partitioner partitioner : Partitioner.values()) {
@@ -126,7 +126,24 @@ public final class KeySample {
                 }
             }
         }
-        return Optional.empty();
+        return partitionerOfMost();
+    }
+
+    /** For a topic that has grown, where no number of partitions explains all keys. Many tries need a stronger proof. */
+    private Optional<Partitioner> partitionerOfMost() {
+        Optional<Partitioner> best = Optional.empty();
+        double highest = -Math.log(CHANCE_MAX / (TRIED_COUNT_MAX * Partitioner.values().length));
+        for (int count = 2; count <= TRIED_COUNT_MAX; count++) {
+            for (Partitioner partitioner : Partitioner.values()) {
+                double surprise =
+                        surpriseOf(placed.size() - fitOf(partitioner, count).strays(), count);
+                if (surprise > highest) {
+                    highest = surprise;
+                    best = Optional.of(partitioner);
+                }
+            }
+        }
+        return best;
     }
 
     private boolean explainsAll(Partitioner partitioner, int partitionCount) {
@@ -137,22 +154,22 @@ public final class KeySample {
         int fitting = (int) placed.stream()
                 .filter(key -> isInPlace(key, partitioner, partitionCount))
                 .count();
-        return new Fit(partitioner, placed.size(), placed.size() - fitting, isBeyondChance(fitting, partitionCount));
+        boolean isProven = surpriseOf(fitting, partitionCount) > -Math.log(CHANCE_MAX);
+        return new Fit(partitioner, placed.size(), placed.size() - fitting, isProven);
     }
 
     private static boolean isInPlace(Placed key, Partitioner partitioner, int partitionCount) {
         return partitioner.partitionOfHash(key.hashes().get(partitioner), partitionCount) == key.partition();
     }
 
-    /** By Chernoff's bound, the chance is at most e to the power of minus {@code surprise}. */
-    private boolean isBeyondChance(int fitting, int partitionCount) {
+    /** By Chernoff's bound, the chance of such a fit is at most e to the power of minus the result. */
+    private double surpriseOf(int fitting, int partitionCount) {
         int strays = placed.size() - fitting;
         double expected = (double) placed.size() / partitionCount;
         if (fitting <= expected) {
-            return false;
+            return 0;
         }
-        double surprise = fitting * Math.log(fitting / expected)
+        return fitting * Math.log(fitting / expected)
                 + (strays == 0 ? 0 : strays * Math.log(strays / (placed.size() - expected)));
-        return surprise > -Math.log(CHANCE_MAX);
     }
 }

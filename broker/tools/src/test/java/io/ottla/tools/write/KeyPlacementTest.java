@@ -244,6 +244,16 @@ class KeyPlacementTest {
         assertThat(compacted(topic).values()).hasSize(1_000).containsOnly("new");
     }
 
+    @ParameterizedTest
+    @EnumSource(Partitioner.class)
+    void aDumpOfAGrownTopicKeepsItsPartitioner(Partitioner partitioner) {
+        FakeLogs grown = produce(produce(new FakeLogs(3), partitioner, 2, 100, "old"), partitioner, 3, 100, "new");
+
+        Written.into(topic, registry, dumpOfKcat(grown));
+
+        assertThat(compacted(topic)).isEqualTo(compacted(produce(new FakeLogs(6), partitioner, 6, 100, "new")));
+    }
+
     @Test
     void aCopyIntoATopicOfAnotherClientReplacesItsValues() {
         byte[] lines = Printed.by(produce(new FakeLogs(6), MURMUR2, 6, KEYS, "new"), null, "--json")
