@@ -68,7 +68,7 @@ class ShrinkingBackupTest extends TwoBackupSites {
 
         old.succeed("create", "--accept", advised("--accept", old.run("create").out()));
 
-        old.succeed("create");
+        old.succeed("create", "--accept", "hidden-topics");
         old.succeed("list", "--max-age", "1h");
     }
 
@@ -79,7 +79,8 @@ class ShrinkingBackupTest extends TwoBackupSites {
         old.delete("orders");
         hide("orders");
 
-        old.succeed("create");
+        // The denial would also hide a new topic of that name.
+        assertThat(old.succeed("create", "--accept", "hidden-topics")).doesNotContain("denied-topic");
         old.succeed("list", "--max-age", "1h");
     }
 
@@ -98,7 +99,7 @@ class ShrinkingBackupTest extends TwoBackupSites {
         assertBillingGoesOn();
 
         old.succeed("create", "--accept", advised("--accept", again.out()));
-        old.succeed("create");
+        old.succeed("create", "--accept", "acls");
         assertThat(old.site.committed(BackupMark.GROUP, "orders").metadata()).doesNotContain("denied");
     }
 }
