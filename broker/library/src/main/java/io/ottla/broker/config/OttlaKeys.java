@@ -78,6 +78,9 @@ final class OttlaKeys {
     /** Whether the age of a record with an old timestamp counts from its arrival. */
     static final String RETENTION_FROM_ARRIVAL = "ottla.retention.from.arrival.enable";
 
+    /** How long at most a broker without others doubts a clock that is far ahead of its last run. */
+    static final String CLOCK_HOLD_MS = "ottla.clock.hold.ms";
+
     /** The topics that a broker creates at its start. */
     static final String PROVISION_TOPICS = "ottla.provision.topics";
 
@@ -117,6 +120,7 @@ final class OttlaKeys {
             SCRUB_INTERVAL_MS,
             TOMBSTONE_HOLD_MS,
             RETENTION_FROM_ARRIVAL,
+            CLOCK_HOLD_MS,
             StateBudget.KEY,
             DISK_RESERVE_BYTES,
             METRICS_LISTENER,
@@ -210,6 +214,11 @@ final class OttlaKeys {
 
     static boolean retainsFromArrival(Map<String, String> given) {
         return flag(given, RETENTION_FROM_ARRIVAL, false);
+    }
+
+    static long clockHoldMs(Map<String, String> given) {
+        return number(given, CLOCK_HOLD_MS, "a whole number of milliseconds, 0 or more")
+                .orElse(0);
     }
 
     static long stateBytesMax(Map<String, String> given) {

@@ -48,6 +48,10 @@ public final class SafeDefaults {
                 OttlaKeys.RETENTION_FROM_ARRIVAL,
                 "true",
                 "Records with old timestamps stay for the whole retention after their arrival, and take disk space meanwhile"),
+        new Row(
+                OttlaKeys.CLOCK_HOLD_MS,
+                "86400000",
+                "A single broker that was off for long puts off deletions by age for up to a day, since its clock may be wrong"),
 
         // Share groups
         new Row(

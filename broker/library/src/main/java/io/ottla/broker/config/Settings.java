@@ -149,6 +149,11 @@ public record Settings(
         return OttlaKeys.retainsFromArrival(configs.given());
     }
 
+    /** The longest time for which a single broker holds deletions back after its clock has jumped ahead; 0 for no hold. */
+    public long clockHoldMs() {
+        return OttlaKeys.clockHoldMs(configs.given());
+    }
+
     /** The largest size of each data folder's journal; 0 for none. */
     public long journalBytesMax() {
         return OttlaKeys.journalBytesMax(configs.given());

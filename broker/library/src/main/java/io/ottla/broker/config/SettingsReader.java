@@ -240,6 +240,7 @@ final class SettingsReader {
         OttlaKeys.scrubIntervalMs(given);
         OttlaKeys.tombstoneHoldMs(given);
         OttlaKeys.retainsFromArrival(given);
+        OttlaKeys.clockHoldMs(given);
         OttlaKeys.journalBytesMax(given);
         OttlaKeys.stateBytesMax(given);
         OttlaKeys.accountsTraffic(given);

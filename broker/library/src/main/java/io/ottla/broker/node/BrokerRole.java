@@ -75,7 +75,7 @@ final class BrokerRole {
         PartitionService service = partitions.service();
         tier = new TierWiring(node, service);
         replication = new ReplicationWiring(node, network, service, membership::epoch);
-        var clock = new ClockWiring(node, service, replication);
+        var clock = new ClockWiring(node, service, replication, partitions.clockHold());
         if (tier.tiering().isPresent()) {
             TierFollowWiring.start(node, tier.tiering().get(), service, replication);
         }

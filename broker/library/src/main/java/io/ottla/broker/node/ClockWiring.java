@@ -1,15 +1,21 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.control.clock.BrokerWitnesses;
+import io.ottla.broker.control.clock.ClockFiles;
+import io.ottla.broker.control.clock.ClockMemory;
 import io.ottla.broker.control.clock.ClockWatch;
 import io.ottla.broker.control.clock.LoneClock;
 import io.ottla.broker.control.clock.Witnesses;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
+import io.ottla.broker.data.logs.KeeperThread;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardClock;
+import io.ottla.storage.dirs.LogDir;
+import io.ottla.storage.dirs.LogDirs;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -21,7 +27,7 @@ final class ClockWiring implements BrokerPart {
     private final Optional<PeerCalls> peers;
     private final ClockWatch watch;
 
-    ClockWiring(Node node, PartitionService service, ReplicationWiring replication) {
+    ClockWiring(Node node, PartitionService service, ReplicationWiring replication, ClockWatch.Hold hold) {
         this.node = node;
         List<Shard> shards = service.partitions().shards();
         owner = shards.getFirst();
@@ -34,8 +40,20 @@ final class ClockWiring implements BrokerPart {
                         others.get()::addressOf,
                         peers.orElseThrow(),
                         node.machine()::steadyMs);
-        watch = new ClockWatch(owner, node.clockMs(), node.machine()::steadyMs, witnesses, node.metrics());
+        watch = new ClockWatch(owner, node.clockMs(), node.machine()::steadyMs, witnesses, node.metrics(), hold);
         shards.forEach(shard -> shard.goBy(watch));
+    }
+
+    /** Reads the time of the last run. Call this before the keeper owns the directories. */
+    static ClockWatch.Hold hold(Node node, LogDirs dirs, KeeperThread keeper) {
+        long holdMs = node.settings().clockHoldMs();
+        if (holdMs == 0) {
+            return new ClockWatch.Hold(ClockMemory.NONE, 0);
+        }
+        List<Path> paths = dirs.online().stream().map(LogDir::path).toList();
+        // Unlike execute, later drops a task while the broker stops.
+        return new ClockWatch.Hold(
+                new ClockFiles(dirs.disk(), paths, dirs.reserve(), task -> keeper.later(0, task)), holdMs);
     }
 
     /** Returns the source of the time by which the node's controller may delete. */

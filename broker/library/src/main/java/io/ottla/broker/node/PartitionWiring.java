@@ -3,6 +3,7 @@ package io.ottla.broker.node;
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.StorageSettings;
+import io.ottla.broker.control.clock.ClockWatch;
 import io.ottla.broker.data.logs.LogEnvironments;
 import io.ottla.broker.data.logs.OfflineDirs;
 import io.ottla.broker.data.logs.PartitionHost;
@@ -45,6 +46,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
     private final Metrics metrics;
     private final RunningDiskThreads threads;
     private final Executor keeper;
+    private final ClockWatch.Hold clockHold;
     private final SlowDisks slowDisks;
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
     private final CompletableFuture<Void> usable = new CompletableFuture<>();
@@ -61,6 +63,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
         StorageSettings storage = node.settings().storage();
         threads = node.threads().startDiskThreads(storage);
         keeper = threads.keeper();
+        clockHold = ClockWiring.hold(node, dirs, threads.keeper());
         dirs.journals()
                 .allow(
                         node.settings().journalBytesMax(),
@@ -157,6 +160,10 @@ final class PartitionWiring implements BrokerPart, ImageListener {
     }
 
     /** The thread that owns the data folders. */
+    ClockWatch.Hold clockHold() {
+        return clockHold;
+    }
+
     Executor keeper() {
         return keeper;
     }

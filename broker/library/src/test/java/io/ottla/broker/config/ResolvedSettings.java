@@ -99,6 +99,7 @@ final class ResolvedSettings {
                 settings.scrubIntervalMs(),
                 settings.tombstoneHoldMs(),
                 settings.retainsFromArrival(),
+                settings.clockHoldMs(),
                 settings.journalBytesMax(),
                 settings.stateBytesMax(),
                 BalanceSettings.of(settings.configs().given()),

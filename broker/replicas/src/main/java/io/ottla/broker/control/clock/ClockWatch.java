@@ -30,6 +30,15 @@ public final class ClockWatch implements ShardClock {
     /** The brokers of a cluster do not start at the same moment. Counts from this broker's registration. */
     private static final long START_PATIENCE_MS = 60_000;
 
+    /** A reading may be this old at a stop. That makes the stop seem longer. */
+    private static final long STORE_MS = 10 * 60_000;
+
+    /** A restart loses at most this much of a wait. */
+    private static final long STORE_IN_DOUBT_MS = 60_000;
+
+    /** A machine that was off for a long weekend is no reason for a warning. */
+    private static final long USUAL_STOP_MS = Duration.ofDays(4).toMillis();
+
     private static final long HOURS_FROM_MS = Duration.ofHours(2).toMillis();
     private static final long DAYS_FROM_MS = Duration.ofDays(2).toMillis();
 
@@ -37,14 +46,27 @@ public final class ClockWatch implements ShardClock {
     private final LongSupplier ownMs;
     private final LongSupplier steadyMs;
     private final Witnesses witnesses;
-    private final ClockJudge judge = new ClockJudge();
+    private final ClockMemory memory;
+    private final ClockJudge judge;
     private volatile TrustedTime trusted = TrustedTime.UNKNOWN;
     private volatile Optional<String> doubt = Optional.empty();
     private long begunMs;
     private long comparedMs;
+    private long storeDueMs = Long.MIN_VALUE;
+    private boolean wasShown = true;
+
+    /**
+     * How a broker without witnesses holds deletions back after its clock has jumped ahead.
+     *
+     * @param msMax {@code ottla.clock.hold.ms}
+     */
+    public record Hold(ClockMemory memory, long msMax) {}
 
     /** @param ownMs the time of day by the machine's clock */
-    public ClockWatch(Shard owner, LongSupplier ownMs, LongSupplier steadyMs, Witnesses witnesses, Metrics metrics) {
+    public ClockWatch(
+            Shard owner, LongSupplier ownMs, LongSupplier steadyMs, Witnesses witnesses, Metrics metrics, Hold hold) {
+        this.memory = hold.memory();
+        this.judge = new ClockJudge(memory, hold.msMax());
         this.owner = owner;
         this.ownMs = ownMs;
         this.steadyMs = steadyMs;
@@ -104,6 +126,18 @@ public final class ClockWatch implements ShardClock {
         trusted = judge.judge(ownOffsetMs, others, comparedMs);
         Optional<String> before = doubt;
         doubt = doubtAbout(ownOffsetMs, others);
+        boolean isShown = trusted.isShownBy(ownOffsetMs);
+        if (trusted.basis() != Basis.NONE && (comparedMs >= storeDueMs || isShown != wasShown)) {
+            if (wasShown && !isShown && doubt.isEmpty()) {
+                LOG.info(
+                        "This broker was off for {}. {}",
+                        inWords(ownOffsetMs - trusted.offsetMs()),
+                        waitInWords(others));
+            }
+            wasShown = isShown;
+            storeDueMs = comparedMs + (isShown ? STORE_MS : STORE_IN_DOUBT_MS);
+            memory.store(judge.reading(ownOffsetMs, comparedMs));
+        }
         if (doubt.isPresent() && before.isEmpty()) {
             LOG.warn("{}", doubt.get());
         } else if (doubt.isEmpty() && before.isPresent()) {
@@ -123,16 +157,27 @@ public final class ClockWatch implements ShardClock {
         }
         long aheadMs = ownOffsetMs - trusted.offsetMs();
         String distance = inWords(Math.abs(aheadMs));
+        if (judge.isAfterStop()) {
+            return aheadMs > 0 && aheadMs <= USUAL_STOP_MS
+                    ? Optional.empty()
+                    : Optional.of("This broker's clock is " + distance + (aheadMs > 0 ? " ahead of" : " behind")
+                            + " the time of its last run. " + waitInWords(others)
+                            + ". Correct the clock if it is wrong");
+        }
         if (others.offsetsMs().isEmpty()) {
             return Optional.of("This broker's clock has jumped " + distance + (aheadMs > 0 ? " ahead" : " back")
-                    + ". Data expires by the earlier time"
-                    + (others.isAlone()
-                            ? " for " + inWords(ClockJudge.WAIT_MS) + " after the jump"
-                            : " until other brokers respond")
+                    + ". " + waitInWords(others)
                     + ". Correct the clock if it is wrong");
         }
         return Optional.of("This broker's clock is " + distance + (aheadMs > 0 ? " ahead of" : " behind")
                 + " that of other brokers. Data expires by the earlier time. Check the clocks of all brokers");
+    }
+
+    private String waitInWords(Testimony others) {
+        return "Data expires by the earlier time "
+                + (others.isAlone()
+                        ? "for " + inWords(judge.waitLeftMs(comparedMs)) + " more"
+                        : "until other brokers respond");
     }
 
     private static String inWords(long spanMs) {

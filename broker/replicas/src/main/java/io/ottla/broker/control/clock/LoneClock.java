@@ -3,11 +3,11 @@ package io.ottla.broker.control.clock;
 import java.util.function.LongSupplier;
 
 /**
- * Gives the time for deletions to a node without a broker, which asks no other node. Like a single broker, it trusts the
+ * Gives the time for deletions to a node without a broker, which asks no other node. It trusts the
  * clock with which it starts, and accepts a jump only after a wait. Used by one thread at a time.
  */
 public final class LoneClock {
-    private final ClockJudge judge = new ClockJudge();
+    private final ClockJudge judge = new ClockJudge(ClockMemory.NONE, 0);
     private final LongSupplier ownMs;
     private final LongSupplier steadyMs;
 

@@ -22,7 +22,13 @@ class ClockWatchTest {
     void recoverFor70Seconds() {
         Shard shard = broker.shards.all().getFirst();
         Witnesses witnesses = new BrokerWitnesses(this::view, id -> Optional.empty(), null, broker::nowMs);
-        watch = new ClockWatch(shard, broker::nowMs, broker::nowMs, witnesses, new MetricsRegistry());
+        watch = new ClockWatch(
+                shard,
+                broker::nowMs,
+                broker::nowMs,
+                witnesses,
+                new MetricsRegistry(),
+                new ClockWatch.Hold(ClockMemory.NONE, 0));
         shard.send(watch::start);
         advanceSeconds(70);
     }

@@ -17,7 +17,7 @@ class TrustedTimeTest {
     private static final Testimony SILENT = new Testimony(List.of(), 1, 0);
     private static final Testimony DOWN = new Testimony(List.of(), 0, 2);
 
-    private final ClockJudge judge = new ClockJudge();
+    private final ClockJudge judge = new ClockJudge(ClockMemory.NONE, 0);
     private TrustedTime trusted = TrustedTime.UNKNOWN;
     private long steadyMs = 1_000;
 
