@@ -9,6 +9,9 @@ public final class Account {
     /** At most {@link #bytes}. */
     private long inheritedBytes;
 
+    /** A part of {@link #bytes}. */
+    private Spare spare = Spare.NONE;
+
     /** Null while the owner works for no client. */
     private Sender.Source source;
 
@@ -109,6 +112,30 @@ public final class Account {
         if (nowBytes < inheritedBytes) {
             inherit(nowBytes);
         }
+    }
+
+    /** Notes which part of its state the owner keeps only while memory allows. An owner that ends sets none. */
+    public void setSpare(Spare now) {
+        if (!now.equals(spare)) {
+            budget.spare().change(this, spare, now);
+            budget.count(kind, spare.bytes() - now.bytes(), true);
+            spare = now;
+        }
+    }
+
+    /** The bytes of spare state that all owners together must drop. */
+    public long excessSpareBytes() {
+        return budget.excessSpareBytes();
+    }
+
+    /**
+     * Returns the latest time of use of the spare state that goes now. State that was used later waits for the older
+     * state of other owners.
+     *
+     * @param newestUseMs the latest time of use that spare state can have
+     */
+    public long spareCutoffMs(long newestUseMs) {
+        return budget.spare().cutoffMs(excessSpareBytes(), newestUseMs);
     }
 
     public long bytes() {

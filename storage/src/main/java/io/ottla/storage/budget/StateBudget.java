@@ -56,6 +56,9 @@ public final class StateBudget {
     /** Above this level, the log and the console warn. */
     public static final int WARNING_PERCENT = 80;
 
+    /** {@link Spare} state stays while all state is below this level. So a node that loads it all need not warn. */
+    private static final int SPARE_PERCENT = 75;
+
     /** Below this level, the next rise is logged again. */
     private static final int CALM_PERCENT = 70;
 
@@ -68,6 +71,7 @@ public final class StateBudget {
     private final AtomicLong total = new AtomicLong();
     private final AtomicLong inheritedBytes = new AtomicLong();
     private final Map<StateKind, Counts> counts = new EnumMap<>(StateKind.class);
+    private final SpareState spare = new SpareState();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     private static final class Counts {
@@ -250,6 +254,25 @@ public final class StateBudget {
         return ownLimitBytes + Math.min(inheritedBytes.get(), ownLimitBytes / 2);
     }
 
+    SpareState spare() {
+        return spare;
+    }
+
+    /** The bytes of {@link Spare} state that must go. */
+    long excessSpareBytes() {
+        return Math.clamp(heldBytes() - ownLimitBytes / 100 * SPARE_PERCENT, 0, Math.max(0, spareBytes()));
+    }
+
+    public long spareBytes() {
+        return spare.bytes();
+    }
+
+    /** All state in the heap, with the spare state. */
+    public long heldBytes() {
+        return usedBytes() + spareBytes();
+    }
+
+    /** The state that counts against the limit, which excludes the spare state. */
     public long usedBytes() {
         return total.get();
     }

@@ -20,6 +20,7 @@ import io.ottla.wire.message.DescribeQuorumResponse;
 import io.ottla.wire.message.EnvelopeRequest;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
+import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListOffsetsRequest;
 import io.ottla.wire.message.ListOffsetsResponse;
 import io.ottla.wire.message.ListTransactionsRequest;
@@ -165,6 +166,10 @@ public final class PrivateTags {
     /** Tells a follower when records with old timestamps have arrived. */
     @CarriedBy(FetchResponse.PartitionData.class)
     public static final int ARRIVALS = 15_004;
+
+    /** Leaves out the groups that Kafka would have deleted by now, since their offsets have been idle for so long. */
+    @CarriedBy(ListGroupsRequest.class)
+    public static final int NOT_ABANDONED = 15_000;
 
     /** Asks the coordinators if they know a transaction that is open in a partition. */
     @CarriedBy({ListTransactionsRequest.class, ListTransactionsResponse.class})

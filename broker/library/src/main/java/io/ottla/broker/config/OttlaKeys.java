@@ -1,5 +1,6 @@
 package io.ottla.broker.config;
 
+import io.ottla.broker.coordinator.group.offset.OffsetSettings;
 import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.console.oidc.OidcSettings;
@@ -119,6 +120,7 @@ final class OttlaKeys {
             PluginThreads.TIMEOUT_KEY,
             SCRUB_INTERVAL_MS,
             TOMBSTONE_HOLD_MS,
+            OffsetSettings.KEEP_KEY,
             RETENTION_FROM_ARRIVAL,
             CLOCK_HOLD_MS,
             StateBudget.KEY,
@@ -221,7 +223,9 @@ final class OttlaKeys {
                 .orElse(0);
     }
 
+    /** Also checks the key that lets idle offsets use the budget's spare room. The coordinators read that key. */
     static long stateBytesMax(Map<String, String> given) {
+        flag(given, OffsetSettings.KEEP_KEY, false);
         long heapBytes = Runtime.getRuntime().maxMemory();
         String allowed = "a whole number of bytes, from " + STATE_BYTES_MIN + " to the size of the heap, " + heapBytes
                 + "; OTTLA_HEAP sets that";

@@ -45,6 +45,10 @@ public final class SafeDefaults {
 
         // Retention and offsets
         new Row(
+                "ottla.offsets.keep.enable",
+                "true",
+                "Without offsets.retention.minutes, an idle group keeps its offsets beyond seven days while memory allows"),
+        new Row(
                 OttlaKeys.RETENTION_FROM_ARRIVAL,
                 "true",
                 "Records with old timestamps stay for the whole retention after their arrival, and take disk space meanwhile"),

@@ -330,7 +330,7 @@ public final class NodeStart {
                         broker::declarations,
                         history),
                 settings.consoleWrites(),
-                node.budget()::usedBytes);
+                node.budget()::heldBytes);
     }
 
     private Endpoint addressOf(ConsoleEndpoint console, Optional<TlsEndpoints> tls) {

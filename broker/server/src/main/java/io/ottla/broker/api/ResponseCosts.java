@@ -74,7 +74,7 @@ public final class ResponseCosts implements ResponseCost {
             case DESCRIBE_CLIENT_QUOTAS -> of(Footprint.Part.QUOTAS);
             case DESCRIBE_USER_SCRAM_CREDENTIALS -> of(Footprint.Part.USERS);
             case DESCRIBE_DELEGATION_TOKEN -> of(Footprint.Part.TOKENS);
-            case LIST_GROUPS -> budget.usedBytes(StateKind.GROUPS) / STATE_PER_LISTED_BYTE;
+            case LIST_GROUPS -> (budget.usedBytes(StateKind.GROUPS) + budget.spareBytes()) / STATE_PER_LISTED_BYTE;
             case DESCRIBE_GROUPS,
                     CONSUMER_GROUP_DESCRIBE,
                     SHARE_GROUP_DESCRIBE,
@@ -160,7 +160,7 @@ public final class ResponseCosts implements ResponseCost {
     }
 
     private long ofAllGroups() {
-        return budget.usedBytes(StateKind.GROUPS) / STATE_PER_DESCRIBED_BYTE;
+        return (budget.usedBytes(StateKind.GROUPS) + budget.spareBytes()) / STATE_PER_DESCRIBED_BYTE;
     }
 
     private long of(Footprint.Part part) {

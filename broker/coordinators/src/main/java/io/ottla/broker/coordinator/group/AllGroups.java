@@ -1,8 +1,10 @@
 package io.ottla.broker.coordinator.group;
 
 import io.ottla.broker.coordinator.group.offset.OffsetBook;
+import io.ottla.broker.coordinator.group.offset.OffsetRemoval;
 import io.ottla.broker.coordinator.group.part.CommitClaim;
 import io.ottla.broker.coordinator.group.part.CommitPermission;
+import io.ottla.broker.coordinator.group.part.Draft;
 import io.ottla.broker.coordinator.group.part.GroupFacts;
 import io.ottla.broker.coordinator.group.part.GroupPart;
 import io.ottla.broker.coordinator.group.part.GroupType;
@@ -105,6 +107,15 @@ final class AllGroups {
     /** Deletes a group, but not its offsets. */
     GroupPart.Removal removal(String groupId) {
         return partOf(groupId).map(part -> part.removal(groupId)).orElse(new GroupPart.Removal(List.of(), List.of()));
+    }
+
+    /** Removes a group's expired offsets, and an empty group without other offsets. Returns true if offsets go. */
+    boolean expire(String groupId, OffsetRemoval.Expired expired, Draft draft) {
+        draft.happens(expired.events());
+        if (expired.endsGroup(facts(groupId).orElseThrow())) {
+            draft.takeOver(removal(groupId));
+        }
+        return !expired.events().isEmpty();
     }
 
     private static GroupFacts offsetsAlone() {

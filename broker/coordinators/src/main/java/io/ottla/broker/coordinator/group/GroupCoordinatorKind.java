@@ -59,7 +59,9 @@ public final class GroupCoordinatorKind implements CoordinatorKind<GroupCommand,
         this.offsets = new OffsetSettings(
                 settings.offsetMetadataLengthMax(),
                 settings.offsetsRetentionMs(),
-                settings.offsetsRetentionCheckIntervalMs());
+                settings.offsetsRetentionCheckIntervalMs(),
+                OffsetSettings.keepsIdleOffsets(
+                        configs.apply(ClusterImage.empty("")).given()));
     }
 
     @Override
@@ -129,6 +131,8 @@ public final class GroupCoordinatorKind implements CoordinatorKind<GroupCommand,
     public void carryOut(Effect effect, EffectOrigin<GroupCommand> origin) {
         if (effect instanceof OffsetAudit audit) {
             audit.lines().forEach(AuditLine::write);
+        } else if (effect instanceof IdleOffsets.Evicted evicted) {
+            evicted.log();
         } else {
             effects.accept(effect, origin);
         }

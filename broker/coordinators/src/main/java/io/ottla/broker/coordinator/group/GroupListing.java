@@ -3,6 +3,7 @@ package io.ottla.broker.coordinator.group;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupFacts;
 import io.ottla.broker.coordinator.runtime.Listing;
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListGroupsResponse;
@@ -18,10 +19,14 @@ import java.util.stream.Collectors;
 
 /** Lists the groups that a ListGroups request asks for, page by page. */
 public final class GroupListing implements Listing.Pages<GroupCommand, ApiMessage, ListedGroup> {
+    /** The state of a group that the client has asked to leave out. No client sees this state. */
+    private static final String ABANDONED = "Abandoned";
+
     // Sorted sets, since an immutable set takes quadratic time for a client's entries with equal hashes.
     private final Set<String> states;
     private final Set<String> types;
     private final Predicate<String> isVisible;
+    private final boolean hidesAbandoned;
 
     /** @param isVisible true for the id of a group that the client may see */
     public GroupListing(ListGroupsRequest request, Predicate<String> isVisible) {
@@ -30,17 +35,19 @@ public final class GroupListing implements Listing.Pages<GroupCommand, ApiMessag
                 .map(type -> type.toLowerCase(Locale.ROOT))
                 .collect(Collectors.toCollection(TreeSet::new));
         this.isVisible = isVisible;
+        this.hidesAbandoned =
+                request.unknownTaggedFields().stream().anyMatch(field -> field.tag() == PrivateTags.NOT_ABANDONED);
     }
 
     /** The answer of a coordinator. */
-    static ListGroupsResponse list(AllGroups groups, GroupCommand.ListFrom range) {
+    static ListGroupsResponse list(AllGroups groups, IdleOffsets idle, GroupCommand.ListFrom range) {
         List<ListedGroup> listed = new ArrayList<>();
         for (String groupId : groups.groupIdsFrom(range.firstId(), range.count())) {
             GroupFacts facts = groups.facts(groupId).orElseThrow();
             listed.add(new ListedGroup()
                     .groupId(groupId)
                     .protocolType(facts.protocolType())
-                    .groupState(facts.state())
+                    .groupState(idle.isAbandoned(groupId, facts) && range.marksAbandoned() ? ABANDONED : facts.state())
                     .groupType(facts.type().protocolName()));
         }
         return new ListGroupsResponse().groups(listed);
@@ -48,7 +55,7 @@ public final class GroupListing implements Listing.Pages<GroupCommand, ApiMessag
 
     @Override
     public GroupCommand question(String firstKey, int keysMax) {
-        return new GroupCommand.ListFrom(firstKey, keysMax);
+        return new GroupCommand.ListFrom(firstKey, keysMax, hidesAbandoned);
     }
 
     @Override
@@ -62,7 +69,8 @@ public final class GroupListing implements Listing.Pages<GroupCommand, ApiMessag
     }
 
     private boolean isWanted(ListedGroup group) {
-        return isAmong(states, group.groupState())
+        return !group.groupState().equals(ABANDONED)
+                && isAmong(states, group.groupState())
                 && isAmong(types, group.groupType())
                 && isVisible.test(group.groupId());
     }

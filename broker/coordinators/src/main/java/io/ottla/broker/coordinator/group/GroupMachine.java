@@ -29,6 +29,7 @@ import io.ottla.broker.metrics.MetricName;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.storage.Moment;
 import io.ottla.storage.budget.Account;
+import io.ottla.storage.budget.Spare;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
@@ -82,6 +83,10 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
     private final OffsetRemoval removal;
     private final GroupSurroundings surroundings;
     private final GroupWeights weights;
+    private final IdleOffsets idle;
+
+    /** Set before the first timer. */
+    private Account account;
 
     /** Topics that were deleted while no coordinator ran. Their offsets stay until the next {@link #expire}. */
     private Set<Uuid> missingAtLoad = Set.of();
@@ -99,7 +104,9 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
         this.settings = settings;
         this.offsets = groups.offsets();
         this.losses = new LossBook(offsets);
-        this.removal = new OffsetRemoval(offsets, settings.retentionMs());
+        this.removal =
+                new OffsetRemoval(offsets, settings.keepsIdleOffsets() ? Long.MAX_VALUE : settings.retentionMs());
+        this.idle = new IdleOffsets(groups, weights, settings.retentionMs());
     }
 
     // Requests.
@@ -111,7 +118,7 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
             case GroupCommand.Audited audited -> OffsetAudit.addTo(decide(audited.request(), nowMs), audited, offsets);
             case GroupCommand.TransactionalCommit commit -> commit(commit, nowMs);
             case GroupCommand.ClusterChanged change -> clusterChanged(change, nowMs);
-            case GroupCommand.ListFrom range -> CoordinatorDecision.reply(GroupListing.list(groups, range));
+            case GroupCommand.ListFrom range -> CoordinatorDecision.reply(GroupListing.list(groups, idle, range));
             case GroupCommand.DropOffsets drop ->
                 CoordinatorDecision.<GroupEvent, ApiMessage>reply(
                                 removal.allOf(drop.groupId()), new OffsetDeleteResponse())
@@ -289,6 +296,9 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
         Draft draft = new Draft(nowMs);
         groups.parts().forEach(part -> draft.takeOver(part.loaded(nowMs)));
         planExpiry(draft);
+        if (settings.keepsIdleOffsets()) {
+            draft.set(new GroupTimer.IdlePass(GroupTimer.FIRST_GROUP), nowMs);
+        }
         return draft.nothing();
     }
 
@@ -308,6 +318,12 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
         }
         return switch ((GroupTimer) timer) {
             case GroupTimer.Expiry expiry -> expire(expiry, nowMs, expiryMs);
+            case GroupTimer.IdlePass pass -> findIdleOffsets(pass, nowMs, expiryMs);
+            case GroupTimer.Eviction eviction -> {
+                Draft draft = new Draft(nowMs);
+                idle.evict(account, expiryMs, draft);
+                yield draft.nothing().divisible();
+            }
             case GroupTimer.TopicsDeleted deletion -> removeOffsetsOf(deletion, nowMs);
         };
     }
@@ -317,6 +333,16 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
         visitSome(deletion.fromGroupId(), draft, groupId -> draft.happens(removal.ofTopics(groupId, deletion.topics())))
                 .ifPresent(next -> draft.set(new GroupTimer.TopicsDeleted(deletion.topics(), next), nowMs));
         return draft.nothing().divisible();
+    }
+
+    private CoordinatorDecision<GroupEvent, ApiMessage> findIdleOffsets(
+            GroupTimer.IdlePass pass, long nowMs, long expiryMs) {
+        Draft draft = new Draft(nowMs);
+        Optional<String> next = visitSome(pass.fromGroupId(), draft, groupId -> idle.look(groupId, expiryMs, draft));
+        draft.set(
+                new GroupTimer.IdlePass(next.orElse(GroupTimer.FIRST_GROUP)),
+                next.isPresent() ? nowMs : Moment.later(nowMs, settings.retentionCheckIntervalMs()));
+        return draft.nothing();
     }
 
     /** Does one step of a pass over all groups. Returns the group at which the next step begins. */
@@ -344,12 +370,7 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
         Draft draft = new Draft(nowMs);
         Optional<String> next = visitSome(timer.fromGroupId(), draft, groupId -> {
             GroupFacts facts = groups.facts(groupId).orElseThrow();
-            OffsetRemoval.Expired expired = removal.expired(groupId, facts, surroundings.topics(), nowMs, expiryMs);
-            draft.happens(expired.events());
-            // A share group has its offsets elsewhere, and stays until a client deletes it.
-            if (expired.nothingLeft() && facts.empty() && facts.type() != GroupType.SHARE) {
-                draft.takeOver(groups.removal(groupId));
-            }
+            groups.expire(groupId, removal.expired(groupId, facts, surroundings.topics(), nowMs, expiryMs), draft);
         });
         next.ifPresentOrElse(groupId -> draft.set(new GroupTimer.Expiry(groupId), nowMs), () -> planExpiry(draft));
         return draft.nothing().divisible();
@@ -385,10 +406,15 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
             losses.apply(lost, surroundings.topics());
             return;
         }
+        if (event instanceof IdleOffsets.Idle found) {
+            idle.apply(found);
+            return;
+        }
         if (event instanceof GroupEvent.Stored written) {
             CoordinatorRecord stored = written.stored();
             if (stored.key() instanceof OffsetCommitKey key) {
                 offsets.apply(key, offset(stored));
+                idle.offsetChanged(key.group(), stored.value().isEmpty());
                 return;
             }
             groups.use(GroupTypes.ofRecord(stored.key()));
@@ -401,6 +427,16 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
     @Override
     public long heapBytes() {
         return weights.heapBytes();
+    }
+
+    @Override
+    public Spare spare() {
+        return idle.spare();
+    }
+
+    @Override
+    public void countedBy(Account counting) {
+        account = counting;
     }
 
     @Override

@@ -15,6 +15,12 @@ sealed interface GroupTimer extends TimerCommand.Key {
     /** Removes expired offsets, and empty groups without offsets, from this group on. */
     record Expiry(String fromGroupId) implements GroupTimer {}
 
+    /** Looks for {@link IdleOffsets}, from this group on. */
+    record IdlePass(String fromGroupId) implements GroupTimer {}
+
+    /** Removes the oldest {@link IdleOffsets} if memory is short. */
+    record Eviction() implements GroupTimer {}
+
     /** Removes the offsets of deleted topics, from this group on. */
     record TopicsDeleted(Map<String, Uuid> topics, String fromGroupId) implements GroupTimer {}
 }

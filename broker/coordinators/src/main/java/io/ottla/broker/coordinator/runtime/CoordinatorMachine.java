@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.runtime;
 
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.storage.budget.Account;
+import io.ottla.storage.budget.Spare;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,14 @@ public interface CoordinatorMachine<C, E extends CoordinatorEvent, R> {
      * events that take no more than they free.
      */
     boolean admits(List<E> events, Account account);
+
+    /** The part of {@link #heapBytes} that the machine drops when memory is short. Called after each change. */
+    default Spare spare() {
+        return Spare.NONE;
+    }
+
+    /** Gives a machine with {@link #spare} state the account that tells when memory is short. Called before all else. */
+    default void countedBy(Account account) {}
 
     /** The keys, such as group ids, whose heap these events may change. */
     default Collection<String> keysOf(List<E> events) {

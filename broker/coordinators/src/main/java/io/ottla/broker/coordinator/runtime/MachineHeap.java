@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.runtime;
 
 import io.ottla.storage.budget.Account;
 import io.ottla.storage.budget.Sender;
+import io.ottla.storage.budget.Spare;
 import io.ottla.storage.budget.Stakes;
 import java.util.Collection;
 import java.util.Optional;
@@ -17,6 +18,7 @@ final class MachineHeap {
         this.machine = machine;
         this.account = account;
         this.stakes = new Stakes(account);
+        machine.countedBy(account);
     }
 
     Account account() {
@@ -50,10 +52,12 @@ final class MachineHeap {
             keys.forEach(key -> stakes.resize(key, machine.heapBytesOf(key), keys.size() == 1 ? growth : 0));
             account.set(machine.heapBytes());
         }
+        account.setSpare(machine.spare());
     }
 
     void release() {
         stakes.clear();
         account.set(0);
+        account.setSpare(Spare.NONE);
     }
 }

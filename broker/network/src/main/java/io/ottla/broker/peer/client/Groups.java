@@ -1,7 +1,9 @@
 package io.ottla.broker.peer.client;
 
 import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.message.DeleteGroupsRequest;
 import io.ottla.wire.message.DeleteGroupsResponse;
 import io.ottla.wire.message.FindCoordinatorRequest;
@@ -49,6 +51,12 @@ public final class Groups {
     /** Lists the groups that a broker coordinates. */
     public static Reply<List<Listed>> list(BrokerCalls brokers, int coordinator) throws IOException {
         return in(brokers.ask(coordinator, new ListGroupsRequest(), ListGroupsResponse.class));
+    }
+
+    /** Asks for all groups but the abandoned ones, whose lag concerns nobody. Kafka has deleted such groups. */
+    public static ListGroupsRequest notAbandoned() {
+        return new ListGroupsRequest()
+                .unknownTaggedFields(List.of(new RawTaggedField(PrivateTags.NOT_ABANDONED, new byte[0])));
     }
 
     /** Lists a broker's groups without those in the state Empty, which are often most. */

@@ -68,6 +68,7 @@ public final class SimulatedBroker {
 
     private static final int SETTLE_ROUNDS_MAX = 10_000;
 
+    public final StateBudget budget = StateBudget.unlimited();
     public final SimulatedDisk disk;
     public final Shards shards;
     public final PartitionService service;
@@ -140,7 +141,7 @@ public final class SimulatedBroker {
                         ClusterImage.empty(dirs.clusterId())),
                 shards,
                 dirs,
-                new LogEnvironments(dirs, random, setup.shardCount(), files, 1L << 30, StateBudget.unlimited()),
+                new LogEnvironments(dirs, random, setup.shardCount(), files, 1L << 30, budget),
                 threads,
                 failures);
         String recoveryPointMs = setup.configs().getOrDefault("log.flush.offset.checkpoint.interval.ms", "60000");

@@ -14,6 +14,7 @@ public final class BudgetMetrics {
         StateBudget budget = new StateBudget(
                 limitBytes, kind -> metrics.counter(refusalsOf(kind)).increment());
         metrics.gauge(MetricName.of("state_limit_bytes"), budget::limitBytes);
+        metrics.gauge(MetricName.of("state_spare_bytes"), budget::spareBytes);
         for (StateKind kind : StateKind.values()) {
             metrics.gauge(MetricName.of("state_bytes", "kind", kind.label()), () -> budget.usedBytes(kind));
             metrics.counter(refusalsOf(kind));

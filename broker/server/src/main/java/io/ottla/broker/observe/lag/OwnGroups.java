@@ -16,7 +16,6 @@ import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.DescribeShareGroupOffsetsRequest;
-import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListGroupsResponse;
 import io.ottla.wire.message.ListGroupsResponse.ListedGroup;
 import io.ottla.wire.message.OffsetFetchResponse;
@@ -75,7 +74,7 @@ record OwnGroups(Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators
         CompletableFuture<List<ListedGroup>> listed = new CompletableFuture<>();
         var ending = new Listing.Ending<ListedGroup>(
                 listed::complete, error -> listed.complete(List.of()), listed::completeExceptionally);
-        new Listing<>(coordinators, new GroupListing(new ListGroupsRequest(), id -> true), Access.UNLIMITED, ending)
+        new Listing<>(coordinators, new GroupListing(Groups.notAbandoned(), id -> true), Access.UNLIMITED, ending)
                 .evenIfIncomplete()
                 .start();
         return Groups.in(new ListGroupsResponse().groups(ShardAnswers.await(listed)))

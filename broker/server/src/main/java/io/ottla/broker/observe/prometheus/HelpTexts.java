@@ -163,6 +163,7 @@ final class HelpTexts {
             entry("process_max_fds", "The most files and connections that the process may open"),
             entry("state_bytes", "Heap that groups, producers, topics and other state take, as an estimate"),
             entry("state_limit_bytes", "The budget for this state"),
+            entry("state_spare_bytes", "Idle offsets of groups, which stay only while the budget has room"),
             entry("state_refusals_total", "Refusals of requests and rolls because the budget was spent"),
             entry("jvm_memory_used_bytes", "Memory in use, by area"),
             entry("jvm_memory_max_bytes", "The most memory that an area may take"),

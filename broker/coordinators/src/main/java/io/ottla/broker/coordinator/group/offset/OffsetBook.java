@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * offset that is later in the log counts, no matter when the transaction ends. Compaction keeps only this offset.
  */
 public final class OffsetBook {
-    private static final int OFFSET_BYTES = 170;
+    static final int OFFSET_BYTES = 170;
     /** The tree of a group's topics, or of a topic's partitions, with its entries. */
     private static final int TREE_BYTES = 150;
     /** An offset in a transaction is in three trees, and has its own copies of the names. */

@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.group.offset;
 
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.group.part.GroupFacts;
+import io.ottla.broker.coordinator.group.part.GroupType;
 import io.ottla.broker.coordinator.group.part.OffsetExpiry;
 import io.ottla.broker.coordinator.group.part.TopicsView;
 import io.ottla.broker.peer.client.BackupMark;
@@ -39,14 +40,26 @@ public final class OffsetRemoval {
      * ran for the group, they also remove the offsets of the deleted topic.
      *
      * @param nothingLeft whether the group has no other offsets, committed or pending
+     * @param lastUseMs the latest time at which the retention of one of these offsets has begun
      */
-    public record Expired(List<GroupEvent> events, boolean nothingLeft) {}
+    public record Expired(List<GroupEvent> events, boolean nothingLeft, long lastUseMs) {
+        /** A share group has its offsets elsewhere, and stays until a client deletes it. */
+        public boolean endsGroup(GroupFacts group) {
+            return nothingLeft && group.empty() && group.type() != GroupType.SHARE;
+        }
+
+        /** The least heap that the removal frees. */
+        public long bytesMin() {
+            return (long) events.size() * OffsetBook.OFFSET_BYTES;
+        }
+    }
 
     public Expired expired(String groupId, GroupFacts group, TopicsView topics, long nowMs, long expiryMs) {
         List<GroupEvent> events = new ArrayList<>();
         int[] kept = new int[1];
         // The warning about a backup that has stopped must not end by itself.
         OffsetExpiry expiry = groupId.equals(BackupMark.GROUP) ? new OffsetExpiry.Never() : group.expiry();
+        long[] lastUseMs = {expiry instanceof OffsetExpiry.Since since ? since.timestampMs() : 0};
         offsets.forEach(groupId, (topic, partition, offset) -> {
             boolean isOfNoUse = offset.isOfFormerTopic(topics.byName(topic), nowMs)
                     || offset.isOfDeletedTopic(topics, nowMs)
@@ -54,11 +67,12 @@ public final class OffsetRemoval {
             boolean goes = isOfNoUse && !offsets.isPending(groupId, topic, partition);
             if (goes) {
                 events.add(CommittedOffset.removed(groupId, topic, partition));
+                lastUseMs[0] = Math.max(lastUseMs[0], offset.commitTimestampMs());
             } else {
                 kept[0]++;
             }
         });
-        return new Expired(events, kept[0] == 0 && !offsets.isPending(groupId));
+        return new Expired(events, kept[0] == 0 && !offsets.isPending(groupId), lastUseMs[0]);
     }
 
     boolean isExpired(CommittedOffset offset, OffsetExpiry expiry, long nowMs) {

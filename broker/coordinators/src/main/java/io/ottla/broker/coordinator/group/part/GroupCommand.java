@@ -43,7 +43,11 @@ public sealed interface GroupCommand {
     record Audited(Request<?> request, GroupLines lines, boolean skipsProgress) implements GroupCommand {}
 
     /** Lists the first {@code count} groups from an id on. The answer has no filter applied. */
-    record ListFrom(String firstId, int count) implements GroupCommand {}
+    record ListFrom(String firstId, int count, boolean marksAbandoned) implements GroupCommand {
+        public ListFrom(String firstId, int count) {
+            this(firstId, count, false);
+        }
+    }
 
     /** Deletes all offsets of a group, even while it has members. Only the control for tests asks for that. */
     record DropOffsets(String groupId) implements GroupCommand {}

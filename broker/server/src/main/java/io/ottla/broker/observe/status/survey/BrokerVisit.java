@@ -27,6 +27,7 @@ import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsTopic;
 import io.ottla.wire.message.DescribeShareGroupOffsetsResponse;
+import io.ottla.wire.message.ListGroupsResponse;
 import io.ottla.wire.message.OffsetFetchResponse;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -193,7 +194,8 @@ final class BrokerVisit {
 
     /** Share groups come last, so the others stay if their offsets are late. */
     private void readGroups(BrokerConnection broker) throws IOException {
-        Reply<List<Groups.Listed>> listed = Groups.list(broker, BrokerCalls.ANY);
+        Reply<List<Groups.Listed>> listed =
+                Groups.in(broker.ask(BrokerCalls.ANY, Groups.notAbandoned(), ListGroupsResponse.class));
         if (!listed.isOk()) {
             noteGap(Gap.Part.GROUPS, "groups", listed.reason());
         }
