@@ -32,7 +32,7 @@ public final class WaitingRecords {
     public enum Grant {
         GIVEN,
         FORBIDDEN,
-        /** The broker runs Kafka, or a release before 1.5. */
+        /** The broker runs Kafka, or a release up to 1.4.0. */
         UNKNOWN;
 
         public static Grant in(List<RawTaggedField> ofResponse) {

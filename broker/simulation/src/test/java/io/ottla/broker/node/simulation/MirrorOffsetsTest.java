@@ -6,6 +6,7 @@ import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.message.DeleteGroupsRequest;
 import io.ottla.wire.message.DeleteGroupsResponse;
 import java.io.IOException;
@@ -108,6 +109,7 @@ class MirrorOffsetsTest {
     }
 
     @Test
+    @Guarantee("promotion-ends-copying")
     void aSourceThatReturnsWithOtherRecordsMovesNoGroupAfterAFailover() {
         sites.promote(false).result();
 

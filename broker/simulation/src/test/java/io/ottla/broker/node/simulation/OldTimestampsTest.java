@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.producer.AppendOrigin;
+import io.ottla.testkit.Guarantee;
 import io.ottla.wire.batch.BatchBuilder;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** With default settings, records with old timestamps expire by their arrival at the first leader. */
 @Tag("full")
+@Guarantee("retention-from-arrival")
 class OldTimestampsTest {
     private static final long RETENTION_MS = 90_000;
     private static final long OLD_TIMESTAMP = 1;
