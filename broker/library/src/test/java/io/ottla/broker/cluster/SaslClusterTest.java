@@ -211,6 +211,8 @@ class SaslClusterTest {
         cluster.more.put("sasl.mechanism.inter.broker.protocol", mechanism);
         cluster.more.put("sasl.mechanism.controller.protocol", mechanism);
         cluster.more.put("connections.max.reauth.ms", "2000");
+        // The tests of lags read the names of groups without a token.
+        cluster.more.put("ottla.metrics.names.guard.enable", "false");
         for (String listener : List.of("inside", "controller")) {
             cluster.more.put(
                     "listener.name." + listener + "." + mechanism.toLowerCase(Locale.ROOT) + ".sasl.jaas.config",
