@@ -27,6 +27,11 @@ public final class Additions {
     /** The place of a problem that concerns no single resource. */
     private static final String ALL = "the declared resources";
 
+    /** The place of a problem with a topic that exists. A start changes no such topic, since that could delete records. */
+    public static final String EXISTING = "the declared topics that exist already";
+
+    private final List<Declared.Topic> topics;
+
     /** The parts that were never seen in the cluster. A retry leaves the others alone, or it would undo an operator's deletions. */
     private volatile Declared pending;
 
@@ -35,6 +40,7 @@ public final class Additions {
     public Additions(NeededMechanisms mechanisms, Declared declared) {
         this.mechanisms = mechanisms;
         this.pending = declared;
+        this.topics = declared.topics();
     }
 
     /** Tells if a topic is declared, and has yet to be created. For any thread. */
@@ -50,9 +56,25 @@ public final class Additions {
      */
     public List<Problem> attempt(BrokerCalls brokers, Predicate<Problem> isFatal) {
         try {
-            return add(brokers, isFatal);
+            List<Problem> problems = add(brokers, isFatal);
+            // A retry for a passing problem comes soon, and need not ask for all topics each time.
+            if (problems.stream().noneMatch(Problem::mayPass)) {
+                problems.addAll(ofExistingTopics(brokers));
+            }
+            return problems;
         } catch (IOException e) {
             return List.of(new Problem(ALL, e.getMessage(), !(e instanceof LastingException)));
+        }
+    }
+
+    private List<Problem> ofExistingTopics(BrokerCalls brokers) {
+        try {
+            return new SettingSurvey(brokers)
+                    .undeclaredOrigins(topics).stream()
+                            .map(text -> new Problem(EXISTING, text, false))
+                            .toList();
+        } catch (IOException e) {
+            return List.of(new Problem(EXISTING, e.getMessage(), !(e instanceof LastingException)));
         }
     }
 

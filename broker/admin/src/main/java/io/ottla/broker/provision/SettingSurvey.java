@@ -7,6 +7,7 @@ import io.ottla.broker.peer.client.Reassignments;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.peer.client.Topics.NewTopic;
 import io.ottla.broker.provision.plan.Alteration;
+import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.provision.plan.Edit;
 import io.ottla.broker.provision.plan.Found;
 import io.ottla.broker.provision.plan.Problem;
@@ -19,6 +20,7 @@ import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.configdef.InvalidConfigException;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -62,6 +64,45 @@ public record SettingSurvey(BrokerCalls brokers) {
             }
         }
         return found;
+    }
+
+    /**
+     * Describes the existing topics that look as if something else had created them, such as a client. Such a topic has
+     * fewer partitions than declared, or lacks a declared setting. Another value of its own is an operator's change.
+     */
+    List<String> undeclaredOrigins(List<Declared.Topic> declared) throws IOException {
+        Map<String, NewTopic> wanted = new TreeMap<>();
+        declared.stream()
+                .map(Declared.Topic::toCreate)
+                .filter(topic -> topic.partitions() > 1 || !topic.configs().isEmpty())
+                .forEach(topic -> wanted.put(topic.name(), topic));
+        if (wanted.isEmpty()) {
+            return List.of();
+        }
+        List<MetadataResponseTopic> existing = Topics.named(brokers, List.copyOf(wanted.keySet())).topics().stream()
+                .filter(topic -> topic.errorCode() == ErrorCode.NONE.code())
+                .toList();
+        Map<String, Set<String>> ownKeys = new TreeMap<>();
+        var configured = existing.stream()
+                .filter(topic -> !wanted.get(topic.name()).configs().isEmpty())
+                .map(topic -> ConfigResource.topic(topic.name()));
+        for (var reply : Configs.describe(brokers, configured.toList(), null)) {
+            Configs.Described all = reply.value();
+            ownKeys.put(all.resource().name(), all.values(all::isOwn).keySet());
+        }
+        List<String> found = new ArrayList<>();
+        for (MetadataResponseTopic topic : existing) {
+            NewTopic whole = wanted.get(topic.name());
+            Map<String, String> lacking = new TreeMap<>(whole.configs());
+            lacking.keySet().removeAll(ownKeys.getOrDefault(topic.name(), Set.of()));
+            int partitions = Math.max(whole.partitions(), topic.partitions().size());
+            List<String> parts =
+                    differences(topic, new NewTopic(topic.name(), partitions, CreateTopics.DEFAULT, lacking));
+            if (!parts.isEmpty()) {
+                found.add("the topic " + topic.name() + " exists with " + String.join("; ", parts));
+            }
+        }
+        return List.copyOf(found);
     }
 
     private static String count(int present, String noun, int wanted) {

@@ -62,7 +62,7 @@ class PlanRulesTest {
             ottla.key.schema.validation: id         | config: {}                                 | 1 | 1
             leader.replication.throttled.replicas: "*" | config: {ottla.mirror.state: copying}   | 0 | 0
             ''                                      | partitions: 3                              | 1 | 1
-            ''                                      | replicas: 3                                | 0 | 0
+            ''                                      | replicas: 3                                | 0 | 1
             """)
     void changesAndHarmsFollowTheEffectiveValues(String ownConfig, String spec, int changes, int harms) {
         Plan plan = plan(ownConfig, spec, DEFAULTS);

@@ -140,7 +140,9 @@ final class ProvisionWiring implements BrokerPart {
     }
 
     private static boolean stopsStart(Problem problem) {
-        return !problem.mayPass() && !problem.place().equals(ProvisionSettings.VARIABLE);
+        return !problem.mayPass()
+                && !problem.place().equals(ProvisionSettings.VARIABLE)
+                && !problem.place().equals(Additions.EXISTING);
     }
 
     private boolean decidesAlone() {

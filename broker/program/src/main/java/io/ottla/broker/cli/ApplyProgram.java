@@ -153,7 +153,6 @@ final class ApplyProgram extends ClientCommand {
                 notes.addAll(leftovers.ofSingleMechanisms(needed));
                 return new Attempt(plan.withNotes(notes), problems);
             }
-            leftovers.ofFormerLogins().forEach(login -> notes.add(login.toString()));
             plan.mismatches().forEach(mismatch -> notes.add(mismatch.text()));
             plan = plan.withoutPasswords(new PasswordTrial(security(parsed), addresses(parsed))::isStored);
             Map<Change, Problem> refused = Steps.check(client, plan.changes());
@@ -166,6 +165,14 @@ final class ApplyProgram extends ClientCommand {
             }
             if (problems.isEmpty() && !parsed.has(DRY_RUN)) {
                 problems.addAll(Steps.make(client, plan.changes(), this::noteMade));
+            }
+            // These hold up no change, since a client needs its new login before the former one can go.
+            for (Problem login : leftovers.ofFormerLogins()) {
+                if (parsed.has(FORCE)) {
+                    notes.add(login.toString());
+                } else {
+                    problems.add(login);
+                }
             }
             return new Attempt(plan.withNotes(notes), problems);
         }

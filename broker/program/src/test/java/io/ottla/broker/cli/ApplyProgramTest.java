@@ -343,7 +343,7 @@ class ApplyProgramTest {
                 + " remove that with 'ottla configs' and 'ottla kafka-acls'";
         admin.applyWith(0, SHOP);
 
-        assertThat(admin.applyWith(0, moved)).contains(kept);
+        assertThat(admin.applyWith(1, moved)).contains(kept, "Made ");
         assertThat(admin.applyWith(1, moved, "--check")).contains(kept);
         assertThat(admin.applyWith(0, moved + SHOP, "--check")).doesNotContain("still has");
     }
@@ -353,9 +353,9 @@ class ApplyProgramTest {
         String tls = "authentication: {type: tls-external}";
         admin.applyWith(0, user("shop", tls, mayWrite("name: orders")));
 
-        assertThat(admin.applyWith(0, SHOP)).contains("the user CN=shop still has ACLs");
+        assertThat(admin.applyWith(0, SHOP, "--force")).contains("the user CN=shop still has ACLs");
         admin.applyWith(1, SHOP, "--check");
-        admin.applyWith(0, user("shop", tls, "authorization: {acls: []}"));
+        admin.applyWith(0, user("shop", tls, "authorization: {acls: []}"), "--force");
         admin.applyWith(0, SHOP, "--check");
     }
 

@@ -15,6 +15,7 @@ import io.ottla.broker.provision.Additions;
 import io.ottla.broker.provision.Resources;
 import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.provision.plan.NeededMechanisms;
+import io.ottla.broker.provision.plan.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,12 +166,25 @@ class TeamFilesTest {
     }
 
     @Test
-    void otherReplicasFailACheckButNoRun() throws IOException {
+    void tooFewReplicasFailARunAndACheck() throws IOException {
         DeclaringUser admin = start(declaring(topic("wide", "")));
 
-        assertThat(admin.applyWith(0, WIDE)).contains("replication factor of 1, not 3");
+        assertThat(admin.applyWith(1, WIDE)).contains("replication factor of 1, not 3", "Nothing was changed");
         assertThat(admin.applyWith(1, WIDE, "--check"))
                 .contains("replication factor of 1, not 3", "The cluster differs");
+    }
+
+    @Test
+    void aStartReportsATopicThatWasNeverAsDeclared() throws IOException {
+        DeclaringUser admin = start(declaring(topic("prices", "") + topic("tuned", "config: {retention.ms: 2d}")));
+        Additions additions = new Additions(
+                NeededMechanisms.DECLARED,
+                Resources.read(topic("prices", "partitions: 6, config: {cleanup.policy: compact}")
+                        + topic("tuned", "config: {retention.ms: 1d}")));
+
+        assertThat(admin.<List<Problem>>ask(brokers -> additions.attempt(brokers, problem -> false)))
+                .extracting(Problem::text)
+                .containsExactly("the topic prices exists with 1 partition, not 6; cleanup.policy=delete, not compact");
     }
 
     @Test

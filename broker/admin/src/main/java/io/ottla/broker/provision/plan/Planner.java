@@ -107,6 +107,12 @@ final class Planner {
     }
 
     private void compareReplicas(Declared.Topic topic, SortedSet<Integer> present, int wanted) {
+        if (!present.isEmpty() && present.first() < wanted) {
+            addHarm(
+                    topic,
+                    "a failure loses more than declared, until 'ottla balance --replicas " + wanted
+                            + "' adds replicas");
+        }
         present.stream()
                 .filter(count -> count != wanted)
                 .findFirst()

@@ -347,6 +347,7 @@ record SignRules(int brokerId, Sign sign) {
                 .because("This concerns " + sign.detail()
                         + ". The broker's log has the reason, after 'Not yet as declared'.")
                 .remedy("Start the missing brokers, or make the brokers super users; the broker keeps trying."
+                        + " Change a topic that differs by 'ottla topics alter'."
                         + " If the declaration is wrong, correct it and restart the broker.");
     }
 
