@@ -3,7 +3,12 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Which nodes get Ottla's defaults, and which Kafka's. The effect of each default is tested with its feature. */
@@ -20,9 +25,7 @@ class SafeDefaultsTest {
     @Test
     void theSwitchLeavesThemAllOut() {
         assertThat(keysOf(Settings.builder().set("ottla.defaults", "kafka")).keySet())
-                .doesNotContainAnyElementsOf(SafeDefaults.inForce(Map.of()).stream()
-                        .map(SafeDefaults.Row::key)
-                        .toList());
+                .doesNotContainAnyElementsOf(keysOfTable());
     }
 
     @Test
@@ -33,10 +36,29 @@ class SafeDefaultsTest {
     }
 
     @Test
+    void theManualListsEachDefault() throws IOException {
+        String section = Files.readString(Path.of("../../docs/configuration.md"))
+                .split("### Ottla's defaults", 2)[1]
+                .split("\n#", 2)[0];
+
+        assertThat(Pattern.compile("(?m)^\\| `([a-z.]+)` \\|")
+                        .matcher(section)
+                        .results()
+                        .map(row -> row.group(1)))
+                .containsExactlyInAnyOrderElementsOf(keysOfTable());
+    }
+
+    @Test
     void anUnknownChoiceStopsTheStart() {
         assertThatThrownBy(Settings.builder().set("ottla.defaults", "kafak")::build)
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContainingAll("ottla.defaults", "kafak", "ottla or kafka");
+    }
+
+    private static List<String> keysOfTable() {
+        return SafeDefaults.inForce(Map.of()).stream()
+                .map(SafeDefaults.Row::key)
+                .toList();
     }
 
     private static Map<String, String> keysOf(Settings.Builder builder) {
