@@ -81,8 +81,7 @@ public final class HostedLogs implements LogReporter.Logs {
         RemovalGuard guard = RemovalGuard.of(state, views.current().image().nodes());
         return partition.log().health().doubtedGaps().isEmpty()
                 && partition.log().health().rebuild().isEmpty()
-                && (!guard.mustVerify(brokerId)
-                        || verifierOf(partition, turn).verify(partition, state.partitionEpoch(), turn));
+                && (!guard.mustVerify(brokerId) || verifierOf(partition, turn).verify(partition, state, turn));
     }
 
     private LogVerifier verifierOf(Partition partition, ShardTurn turn) {

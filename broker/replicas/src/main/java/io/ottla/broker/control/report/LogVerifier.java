@@ -37,6 +37,7 @@ final class LogVerifier implements PartitionWatcher {
         long checkedOffset;
         long offsetToCheck;
         long offsetToForce;
+        boolean losesLeader;
         /** Null unless the log is in the queue. */
         DiskJob job;
 
@@ -67,15 +68,16 @@ final class LogVerifier implements PartitionWatcher {
     }
 
     /** Begins or continues the work on a log. Returns true if it is done. */
-    boolean verify(Partition partition, int partitionEpoch, ShardTurn turn) {
+    boolean verify(Partition partition, PartitionRegistration state, ShardTurn turn) {
         PartitionLog log = partition.log();
         if (log.health().isDamaged()) {
             logs.remove(partition.name());
             return false;
         }
         Progress progress = logs.computeIfAbsent(partition.name(), name -> new Progress(partition));
-        if (progress.partitionEpoch != partitionEpoch) {
-            progress.partitionEpoch = partitionEpoch;
+        if (progress.partitionEpoch != state.partitionEpoch()) {
+            progress.partitionEpoch = state.partitionEpoch();
+            progress.losesLeader = state.removingReplicas().contains(state.leader());
             progress.offsetToCheck = log.logEndOffset();
             progress.offsetToForce = Long.MAX_VALUE;
         }
@@ -97,6 +99,8 @@ final class LogVerifier implements PartitionWatcher {
     private boolean force(Progress progress, ShardTurn turn) {
         PartitionLog log = progress.partition.log();
         progress.offsetToForce = Math.min(progress.offsetToForce, log.logEndOffset());
+        // The leader goes on acknowledging until it is removed, and its disk goes with it.
+        progress.partition.flushForLeader(progress.losesLeader);
         table.touch(progress.partition, turn);
         return log.flushes().demand(progress.offsetToForce);
     }
@@ -152,6 +156,10 @@ final class LogVerifier implements PartitionWatcher {
                 .partition(partition.topicId(), partition.name().partition());
         if (known == null || known.removingReplicas().isEmpty()) {
             logs.remove(partition.name());
+            if (known != null && known.leaderEpoch() == partition.leadership().epoch()) {
+                // The reassignment was cancelled. Otherwise, this replica follows the removed leader for a moment more.
+                partition.flushForLeader(false);
+            }
         }
     }
 

@@ -65,6 +65,9 @@ public final class Partition {
     /** True once the high watermark has waited for a flush. */
     private boolean hasAwaitedDisk;
 
+    /** See {@link #flushForLeader}. */
+    private boolean flushesForLeader;
+
     private int ledEpoch = Integer.MIN_VALUE;
     private Consumer<Partition> onNoRoom = partition -> {};
     private TrafficProbe probe = TrafficProbe.NONE;
@@ -230,6 +233,7 @@ public final class Partition {
             leadChangedMs = steadyMs;
         }
         hasMissedElection &= !newEpoch;
+        flushesForLeader &= !newEpoch;
         leadership = decided;
         // A replica may first be leaderless in an epoch that it then leads.
         if (decided.leads() && decided.epoch() > ledEpoch) {
@@ -325,6 +329,18 @@ public final class Partition {
         if (settings.flushesForAcksAll() && endOffset > log.highWatermark()) {
             hasAwaitedDisk = true;
             log.flushes().await(endOffset);
+        }
+    }
+
+    /** Lets this follower flush records before it reports them, in place of a leader that is about to be removed. */
+    public void flushForLeader(boolean flushes) {
+        flushesForLeader = flushes && settings.flushesForAcksAll();
+    }
+
+    /** Makes the flush due that {@link #flushForLeader} asks for. */
+    void awaitDiskForLeader() {
+        if (flushesForLeader) {
+            log.flushes().await(log.logEndOffset());
         }
     }
 
@@ -457,12 +473,12 @@ public final class Partition {
     }
 
     /**
-     * True if the log has as many unflushed records as the topic's {@code flush.messages} allows. A follower reports
-     * these records to the leader only after a flush.
+     * True if the log has as many unflushed records as the topic's {@code flush.messages} allows, or any after {@link
+     * #flushForLeader}. A follower reports these records to the leader only after a flush.
      */
     public boolean awaitsFlush() {
         return log.logEndOffset() - log.recoveryPoint()
-                >= settings.log().flushes().messages();
+                >= (flushesForLeader ? 1 : settings.log().flushes().messages());
     }
 
     /**

@@ -473,6 +473,7 @@ public final class PartitionTable {
 
     /** Flushes a log in the background if a segment was closed, or if the topic's settings ask for it. */
     public void flushIfDue(Partition partition, ShardTurn turn) {
+        partition.awaitDiskForLeader();
         (partition.log().flushes().isAwaited() ? awaitedFlushes : flushes).flushIfDue(partition, turn);
     }
 
