@@ -55,7 +55,7 @@ public final class SafeDefaults {
         new Row(
                 OttlaKeys.CLOCK_HOLD_MS,
                 "86400000",
-                "A single broker that was off for long puts off deletions by age for up to a day, since its clock may be wrong"),
+                "A single broker or a whole cluster that was off for long puts off deletions by age for up to a day, since its clock may be wrong"),
 
         // Share groups
         new Row(

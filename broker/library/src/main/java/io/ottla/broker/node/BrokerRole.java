@@ -50,6 +50,7 @@ final class BrokerRole {
     private final TierWiring tier;
     private final GroupWiring groups;
     private final ReplicationWiring replication;
+    private final ClockWiring clock;
     private final SchemaWiring schemas;
     private final TrafficWiring traffic;
     private final TierReadWiring tierReads;
@@ -75,7 +76,7 @@ final class BrokerRole {
         PartitionService service = partitions.service();
         tier = new TierWiring(node, service);
         replication = new ReplicationWiring(node, network, service, membership::epoch);
-        var clock = new ClockWiring(node, service, replication, partitions.clockHold());
+        clock = new ClockWiring(node, service, replication, partitions.clockHold());
         if (tier.tiering().isPresent()) {
             TierFollowWiring.start(node, tier.tiering().get(), service, replication);
         }
@@ -181,6 +182,7 @@ final class BrokerRole {
     private HandlerTable handlers(ControllerAccess cluster, Optional<QuorumEndpoint> quorum) {
         Handlers handlers = new Handlers(
                 node.settings(), cluster.controller(), cluster.commands(), network.tls(), node.mutations());
+        handlers.tellOfStop(clock::isAfterStop);
         handlers.addDiscovery(network.nodeAddresses(), provision);
         handlers.add(DiscoveryHandlers.ofCluster(
                 cluster.controller()::image, network.nodeAddresses(), this::signs, stalls.notices(), questions()));

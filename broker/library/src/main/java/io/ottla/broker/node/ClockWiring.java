@@ -65,6 +65,10 @@ final class ClockWiring implements BrokerPart {
         return () -> watched.expiryMs(node.machine().nowMs());
     }
 
+    boolean isAfterStop() {
+        return watch.isAfterStop();
+    }
+
     @Override
     public void beforeJoin(ControllerAccess cluster) {
         peers.ifPresent(calls -> node.parts().add("The comparison of clocks", calls::close));

@@ -40,7 +40,7 @@ final class ControllerHandlers {
         offered.add(new EnvelopeHandler(forwarded));
         offered.addAll(ConfigHandlers.ofController(controller, ownConfig));
         ApiVersionsHandler.Node node = new ApiVersionsHandler.Node(
-                controller.image().clusterId(), settings.node().nodeId(), OptionalLong.of(process));
+                controller.image().clusterId(), settings.node().nodeId(), OptionalLong.of(process), () -> false);
         offered.add(new ApiVersionsHandler(List.copyOf(offered), node, new ClusterFeatures(controller)));
         return new HandlerTable(offered);
     }

@@ -38,6 +38,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -51,6 +53,7 @@ final class Handlers {
     private final BrokerCommands commands;
     private final Optional<TlsEndpoints> tls;
     private final List<ApiHandler<?, ?>> all = new ArrayList<>();
+    private BooleanSupplier isAfterStop = () -> false;
 
     /**
      * Begins with the APIs that need only the controller.
@@ -91,6 +94,11 @@ final class Handlers {
 
     void add(List<ApiHandler<?, ?>> handlers) {
         all.addAll(handlers);
+    }
+
+    /** Lets ApiVersions tell other brokers if this one doubts its clock after a long stop. */
+    void tellOfStop(BooleanSupplier doubtsClock) {
+        isAfterStop = doubtsClock;
     }
 
     /** @param link sends requests to the active controller; empty if the controller serves only this broker */
@@ -184,6 +192,6 @@ final class Handlers {
 
     private ApiVersionsHandler.Node node() {
         return new ApiVersionsHandler.Node(
-                controller.image().clusterId(), settings.node().nodeId());
+                controller.image().clusterId(), settings.node().nodeId(), OptionalLong.empty(), isAfterStop);
     }
 }

@@ -99,6 +99,7 @@ public record BrokerWitnesses(
     /** Collects the outcomes, on any threads. */
     private static final class Round {
         private final Queue<Long> offsetsMs = new ConcurrentLinkedQueue<>();
+        private final AtomicInteger afterStop = new AtomicInteger();
         private final AtomicInteger silent = new AtomicInteger();
         private final AtomicInteger awaited;
         private final int fenced;
@@ -111,7 +112,10 @@ public record BrokerWitnesses(
         }
 
         void answered(ApiVersionsResponse response, long steadyMs) {
-            ClockField.timeIn(response.unknownTaggedFields()).ifPresent(toldMs -> offsetsMs.add(toldMs - steadyMs));
+            ClockField.in(response.unknownTaggedFields()).ifPresent(told -> {
+                offsetsMs.add(told.timeMs() - steadyMs);
+                afterStop.addAndGet(told.isAfterStop() ? 1 : 0);
+            });
             countDown();
         }
 
@@ -122,7 +126,7 @@ public record BrokerWitnesses(
 
         private void countDown() {
             if (awaited.decrementAndGet() == 0) {
-                then.accept(new Testimony(List.copyOf(offsetsMs), silent.get(), fenced));
+                then.accept(new Testimony(List.copyOf(offsetsMs), silent.get(), fenced, afterStop.get()));
             }
         }
     }

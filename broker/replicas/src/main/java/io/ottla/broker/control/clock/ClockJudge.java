@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  *
  * <p>A broker without a witness cannot tell a wrong clock from a long stop. So it takes a long stop for a jump, and goes on
  * from the time in its {@link ClockMemory}. The further a clock has jumped ahead, the longer an operator gets to correct it.
+ * Brokers that have all stopped for long, and show the same time, are no witnesses for each other.
  */
 final class ClockJudge {
     static final long WAIT_MS = 30 * 60_000;
@@ -50,8 +51,12 @@ final class ClockJudge {
             trusted = alone(ownOffsetMs, others, steadyMs);
             return trusted;
         }
-        run = null;
+        if (!isAfterStop) {
+            // Otherwise each restart of a broker with the same clock would begin the hold anew.
+            run = null;
+        }
         if (!others.offsetsMs().isEmpty()) {
+            run = null;
             isAfterStop = false;
             trusted = compared(Stream.concat(Stream.of(ownOffsetMs), others.offsetsMs().stream())
                     .sorted()
@@ -63,7 +68,7 @@ final class ClockJudge {
     /** Begins with the time of the last run, if the clock is far from it. */
     private void resume(ClockMemory.Reading last, long ownOffsetMs, long steadyMs) {
         long ownMs = steadyMs + ownOffsetMs;
-        isAfterStop = Math.abs(ownMs - last.trustedMs()) > LONG_STOP_MS;
+        isAfterStop = isAfterStop(ownMs);
         if (isAfterStop) {
             trusted = new TrustedTime(Basis.ONE_CLOCK, last.trustedMs() - steadyMs);
             // The wait goes on, or a node that runs for some hours a day would never delete. A larger jump begins it
@@ -108,6 +113,15 @@ final class ClockJudge {
     /** True while the trusted time is that of the last run. The clock may be right, and the broker was just off. */
     boolean isAfterStop() {
         return isAfterStop;
+    }
+
+    /** The same, but also before the first judgement. */
+    boolean isAfterStop(long ownMs) {
+        return trusted.basis() != Basis.NONE
+                ? isAfterStop
+                : memory.ofLastRun()
+                        .filter(last -> Math.abs(ownMs - last.trustedMs()) > LONG_STOP_MS)
+                        .isPresent();
     }
 
     /** What the next start needs to know. Call this only while a time is trusted. */

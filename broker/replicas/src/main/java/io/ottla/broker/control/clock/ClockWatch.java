@@ -50,6 +50,7 @@ public final class ClockWatch implements ShardClock {
     private final ClockJudge judge;
     private volatile TrustedTime trusted = TrustedTime.UNKNOWN;
     private volatile Optional<String> doubt = Optional.empty();
+    private volatile boolean isAfterStop;
     private long begunMs;
     private long comparedMs;
     private long storeDueMs = Long.MIN_VALUE;
@@ -71,6 +72,7 @@ public final class ClockWatch implements ShardClock {
         this.ownMs = ownMs;
         this.steadyMs = steadyMs;
         this.witnesses = witnesses;
+        this.isAfterStop = judge.isAfterStop(ownMs.getAsLong());
         metrics.gauge(MetricName.of("clock_doubted"), () -> doubt.isPresent() ? 1 : 0);
     }
 
@@ -87,6 +89,11 @@ public final class ClockWatch implements ShardClock {
     /** Describes what is wrong with the clock, and what to do; empty if all is well. */
     public Optional<String> doubt() {
         return doubt;
+    }
+
+    /** True while nothing has confirmed a clock that is far from the time of the last run. */
+    public boolean isAfterStop() {
+        return isAfterStop;
     }
 
     /** Compares the clock now, and at intervals until the shard ends. */
@@ -115,7 +122,7 @@ public final class ClockWatch implements ShardClock {
         turn.timers().at(turn.nowMs() + pauseMs, nowMs -> check(turn));
     }
 
-    private void compare(Testimony others, ShardTurn turn) {
+    private void compare(Testimony told, ShardTurn turn) {
         comparedMs = steadyMs.getAsLong();
         long ownOffsetMs = ownMs.getAsLong() - comparedMs;
         checkLater(turn);
@@ -123,7 +130,10 @@ public final class ClockWatch implements ShardClock {
             // The process was paused between the two readings, which looks like a jump.
             return;
         }
+        long readMs = comparedMs + ownOffsetMs;
+        Testimony others = judge.isAfterStop(readMs) ? told.withoutEchoesOf(ownOffsetMs) : told;
         trusted = judge.judge(ownOffsetMs, others, comparedMs);
+        isAfterStop = judge.isAfterStop(readMs);
         Optional<String> before = doubt;
         doubt = doubtAbout(ownOffsetMs, others);
         boolean isShown = trusted.isShownBy(ownOffsetMs);

@@ -23,6 +23,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -59,10 +60,11 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
      * This broker, and the cluster that it belongs to.
      *
      * @param process see {@link ProcessField}; empty except on a controller listener
+     * @param isAfterStop see {@link ClockField}
      */
-    public record Node(String clusterId, int id, OptionalLong process) {
+    public record Node(String clusterId, int id, OptionalLong process, BooleanSupplier isAfterStop) {
         public Node(String clusterId, int id) {
-            this(clusterId, id, OptionalLong.empty());
+            this(clusterId, id, OptionalLong.empty(), () -> false);
         }
     }
 
@@ -140,7 +142,8 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
     }
 
     private List<RawTaggedField> ownFields(List<RawTaggedField> request, long nowMs) {
-        List<RawTaggedField> fields = ClockField.answerTo(request, nowMs);
+        List<RawTaggedField> fields =
+                ClockField.answerTo(request, nowMs, node.isAfterStop().getAsBoolean());
         if (node.process().isPresent()) {
             fields = ProcessField.answer(request, node.process().getAsLong(), fields);
         }
