@@ -109,32 +109,38 @@ final class BalanceProgram extends ClientCommand {
                 Plan plan = parsed.has(APPLY) && !parsed.has(DRY_RUN)
                         ? balancer.apply(goal, parsed.value(THROTTLE))
                         : balancer.show(goal);
+                boolean hasRecordsLeft = false;
                 if (goal instanceof Goal.Drain drain) {
-                    drain.brokersIn(plan.before().layout()).stream()
-                            .filter(cluster.running()::containsKey)
-                            .forEach(id -> warnOfSavedRecords(connections, id));
+                    for (int id : drain.brokersIn(plan.before().layout())) {
+                        hasRecordsLeft |= cluster.running().containsKey(id) && findSavedRecords(connections, id);
+                    }
                 }
                 output.json(plan::toJson);
-                return ExitCode.OK;
+                return hasRecordsLeft && plan.state() == Plan.State.DONE ? ExitCode.FAILED : ExitCode.OK;
             } catch (BalanceException | IOException e) {
                 return fail(ExitCode.FAILED, String.valueOf(e.getMessage()));
             }
         }
     }
 
-    /** The disks of a drained broker are usually wiped next. */
-    private void warnOfSavedRecords(BrokerCalls brokers, int brokerId) {
+    /** Tells of the records that are in no replica. The disks of a drained broker are usually wiped next. */
+    private boolean findSavedRecords(BrokerCalls brokers, int brokerId) {
         try {
             List<Sign> signs = SignsField.in(Nodes.ownFields(brokers.preferring(brokerId), SignsField.WANTED))
                     .orElse(List.of());
-            if (signs.stream().anyMatch(sign -> sign.type() == Sign.Type.RECORDS_REVERSED)) {
-                complain("broker " + brokerId + " holds records that 'ottla mirror reverse' saved, and a drain does not"
+            if (signs.stream()
+                    .anyMatch(sign ->
+                            sign.type() == Sign.Type.RECORDS_REVERSED || sign.type() == Sign.Type.RECORDS_CUT_OFF)) {
+                complain("broker " + brokerId
+                        + " holds records that a truncation or 'ottla mirror reverse' saved, and a drain does not"
                         + " move them. Before you give up its disks, run 'ottla salvage --records LOG_DIRECTORY'"
-                        + " there");
+                        + " there, and then 'ottla salvage --delete LOG_DIRECTORY'");
+                return true;
             }
         } catch (IOException e) {
             complain(
                     "could not ask broker " + brokerId + " if it holds records for 'ottla salvage': " + e.getMessage());
         }
+        return false;
     }
 }

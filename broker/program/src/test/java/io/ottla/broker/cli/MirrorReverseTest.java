@@ -225,6 +225,12 @@ class MirrorReverseTest {
         first.admin.deleteTopics(List.of(TOPIC)).all().get();
         assertThat(CommandRun.of(BalanceProgram::new, "drain", "1", address).err())
                 .contains("a drain does not move them");
+        Await.until(() -> CommandRun.of(BalanceProgram::new, "drain", "1", "--apply", address)
+                .out()
+                .contains("has no replicas"));
+        CommandRun drain = CommandRun.of(BalanceProgram::new, "drain", "1", "--apply", address);
+        assertThat(drain.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(drain.err()).contains("ottla salvage --delete");
     }
 
     @Test
