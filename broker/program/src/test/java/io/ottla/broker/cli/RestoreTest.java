@@ -61,6 +61,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class RestoreTest {
 
+    private static final String EMPTY_TABLE = "--accept=topic:table";
     private static final String LOST_CLUSTER = "bG9zdC1jbHVzdGVyLWlkLQ";
 
     @TempDir
@@ -127,7 +128,7 @@ class RestoreTest {
     void topicsSettingsAndGroupsComeBack() throws Exception {
         start(settings -> settings);
 
-        var result = fresh.restore("--take-over");
+        var result = fresh.restore("--take-over", EMPTY_TABLE);
 
         assertThat(result.err()).isEmpty();
         assertThat(result.exitCode()).isZero();
@@ -160,7 +161,7 @@ class RestoreTest {
     void anInterruptedRestoreGoesOnAndLeavesNewWorkAlone() throws Exception {
         start(settings -> settings.newClusterId(LOST_CLUSTER));
         for (String last : List.of("Created", "orders-0:", "Group early")) {
-            assertThatThrownBy(() -> fresh.restoreUntil(line -> line.contains(last)))
+            assertThatThrownBy(() -> fresh.restoreUntil(line -> line.contains(last), EMPTY_TABLE))
                     .isInstanceOf(CancellationException.class);
         }
         fresh.commit("early", 2);
@@ -169,7 +170,7 @@ class RestoreTest {
             producer.beginTransaction();
             assertThat(send(producer)).isEqualTo(5);
 
-            var result = fresh.restore();
+            var result = fresh.restore(EMPTY_TABLE);
 
             assertThat(result.err()).isEmpty();
             assertThat(result.out()).doesNotContain("Aborted");
@@ -207,7 +208,7 @@ class RestoreTest {
         var witness = new NewTopic("witness", 1, (short) 1).configs(Map.of("remote.storage.enable", "true"));
         fresh.admin.createTopics(List.of(witness)).all().get();
         fresh.admin.deleteTopics(List.of("orders", "witness")).all().get();
-        fresh.restore("--topic", "table", "--take-over");
+        fresh.restore("--topic", "table", "--take-over", EMPTY_TABLE);
         Await.until(() -> !fresh.bucket.tombstones().isEmpty());
 
         assertThat(fresh.restore("--topic", "orders").out())
@@ -228,7 +229,7 @@ class RestoreTest {
         Files.createDirectories(file.getParent());
         Files.writeString(file, "records");
 
-        var result = fresh.restore("--take-over");
+        var result = fresh.restore("--take-over", EMPTY_TABLE);
 
         assertThat(result.err()).isEmpty();
         assertThat(result.out()).contains("It is left out", "Took the bucket over");
@@ -243,7 +244,7 @@ class RestoreTest {
                 .all()
                 .get();
 
-        var result = fresh.restore("--take-over");
+        var result = fresh.restore("--take-over", EMPTY_TABLE);
 
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.err()).contains("orders is not restored", "never overwrites", "not taken over");
@@ -275,7 +276,7 @@ class RestoreTest {
         fresh.bucket.store().delete("ottla/topics");
         RemoteSegment second = fresh.segments().get(1);
         fresh.bucket.store().delete(fresh.bucket.keys().log(second));
-        assertThat(fresh.restore().err()).contains(second.id() + ".rsm-manifest cannot be used");
+        assertThat(fresh.restore(EMPTY_TABLE).err()).contains(second.id() + ".rsm-manifest cannot be used");
         fresh.bucket.delete(second);
         fresh.admin
                 .createTopics(List.of(new NewTopic("other", 1, (short) 1)))
@@ -287,7 +288,7 @@ class RestoreTest {
                 consumer.poll(Duration.ofMillis(20));
             }
 
-            var result = fresh.restore("--accept", "group:early");
+            var result = fresh.restore("--accept", "group:early,topic:table");
             assertThat(result.out())
                     .contains("lacks its settings", "Group late: restored 1 offset", "early has members");
             assertThat(result.err()).contains("lacks the offsets 1 to 1 of orders-0");
@@ -325,14 +326,14 @@ class RestoreTest {
         RemoteSegment second = fresh.segments().get(1);
         fresh.bucket.noteDropped(second.partition(), second.id(), new RemoteCatalog(List.of(second)));
 
-        assertThat(fresh.restore().err()).isEmpty();
+        assertThat(fresh.restore(EMPTY_TABLE).err()).isEmpty();
     }
 
     @Test
     void brokersWithAnotherPrefixAreNoticed() throws Exception {
         start(settings -> settings.set("rsm.config.key.prefix", "other/"));
 
-        assertThat(fresh.restore("--take-over").err()).contains("another bucket or prefix");
+        assertThat(fresh.restore("--take-over", EMPTY_TABLE).err()).contains("another bucket or prefix");
         assertThat(fresh.committed("early")).isNull();
         assertThat(fresh.bucket.owner()).contains(LOST_CLUSTER);
     }
@@ -366,7 +367,7 @@ class RestoreTest {
                         new AclBinding(cluster, new AccessControlEntry("User:*", "*", right, AclPermissionType.ALLOW)));
         fresh.admin.createAcls(rights.toList()).all().get();
 
-        assertThat(fresh.restore("--take-over").err()).contains("no right to alter the cluster");
+        assertThat(fresh.restore("--take-over", EMPTY_TABLE).err()).contains("no right to alter the cluster");
 
         var request = new RestoreField(new RestoreTopic.Origin(new Uuid(7, 7), 1, 0), 1)
                 .requestFor(new CreatableTopic().name("t").replicationFactor((short) 1));

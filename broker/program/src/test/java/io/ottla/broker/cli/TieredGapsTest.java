@@ -54,7 +54,14 @@ class TieredGapsTest {
     void recordsThatWouldBeDueEarlyStopTheRestore() throws Exception {
         loseCluster(Map.of("ottla.delivery.delay.ms", "3600000"), "other");
 
-        assertNeedsAcceptance("delayed:orders");
+        assertNeedsAcceptance("topic:other,delayed:orders");
+    }
+
+    @Test
+    void aTopicThatWouldBeEmptyStopsTheRestore() throws Exception {
+        loseCluster(Map.of(), "prices");
+
+        assertNeedsAcceptance("topic:prices");
     }
 
     @Test

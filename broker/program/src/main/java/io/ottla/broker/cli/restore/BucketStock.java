@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -66,8 +67,8 @@ record BucketStock(List<StoredTopic> chosen, Map<String, Uuid> ids, Map<SavedOff
         List<String> left =
                 ids.keySet().stream().filter(name -> !tiered.contains(name)).toList();
         boolean createsSome = !tiered.stream().allMatch(stock::has);
-        for (NeededTopics.Need need :
-                NeededTopics.among(left, tiered, readers, Map.of()).values()) {
+        Map<String, NeededTopics.Need> needs = NeededTopics.among(left, tiered, readers, Map.of());
+        for (NeededTopics.Need need : needs.values()) {
             if (!names.contains(need.topic())) {
                 stock.checkNeeded(
                         need.gap(
@@ -75,15 +76,20 @@ record BucketStock(List<StoredTopic> chosen, Map<String, Uuid> ids, Map<SavedOff
                                 "If a backup has such a topic, restore it from there first. Otherwise add it to --topic."),
                         ids.get(need.topic()),
                         createsSome && need.topic().equals(SchemaTopic.NAME) && stock.mayHaveRegistry());
-            } else if (!stock.has(need.topic())) {
-                stock.add(
-                        need.gap(
-                                "comes back empty",
-                                "Only a backup or a mirror has the records of such a topic. Restore it from there first."),
-                        createsSome
-                                && NeededTopics.holdsState(need.topic())
-                                && !need.topic().equals(SchemaTopic.NAME));
             }
         }
+        chosen.stream()
+                .filter(topic -> !topic.isTiered() && !stock.has(topic.name()))
+                .map(StoredTopic::name)
+                .forEach(name ->
+                        stock.add(emptied(name, Optional.ofNullable(needs.get(name))), !name.equals(SchemaTopic.NAME)));
+    }
+
+    /** Readers would take an empty topic for the whole, and a backup's restore would find its name taken. */
+    private static Gap emptied(String topic, Optional<NeededTopics.Need> need) {
+        String advice = "Only a backup or a mirror has the records of such a topic. Restore it from there first.";
+        return need.map(known -> known.gap("comes back empty", advice))
+                .orElseGet(() ->
+                        Gap.Kind.TOPIC.gap(topic, List.of(topic), "the topic " + topic + " comes back empty", advice));
     }
 }

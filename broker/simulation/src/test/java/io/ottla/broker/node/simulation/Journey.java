@@ -189,7 +189,7 @@ final class Journey implements AutoCloseable {
         return run(target, (command, out) -> {
             var bucket = new Bucket(new SimulatedStore(target, 0, command::sleep, () -> false), new RemoteKeys(""));
             new Restore(bucket, new Target(command, command), target.random(), out)
-                    .run(new Restore.Order(List.of(), false, false, Set.of()))
+                    .run(new Restore.Order(List.of(), false, false, Set.of("topic")))
                     .forEach(out);
         });
     }

@@ -66,7 +66,7 @@ final class TieredRestore {
                             new RemoteKeys(TieredPlan.PREFIX));
                     var target = new Target(command, command);
                     out.accept(new Restore(bucket, target, cluster.random(), cluster.log()::trace)
-                            .run(new Restore.Order(choice(bucket), true, false, Set.of()))
+                            .run(new Restore.Order(choice(bucket), true, false, Set.of("topic")))
                             .toString());
                 })
                 .result();
