@@ -80,6 +80,45 @@ class ExposedCopiesTest {
     }
 
     @Test
+    void restoredDeadLettersKeepTheReadersOfTheirSource() throws Exception {
+        try (var backup = new BackupSite(folder, CLOSED)) {
+            backup.site.create("salaries", Map.of());
+            backup.site.create("dlq.of.salaries", Map.of());
+            add(backup.site, AclPermissionType.ALLOW, "User:*", "*");
+            add(backup.site, AclPermissionType.DENY, "User:eve", "salaries");
+            backup.succeed("create");
+
+            assertThat(backup.fail("restore", "--topic", "dlq.of.salaries=letters"))
+                    .contains("--accept acls:letters");
+            assertThat(backup.fail("restore", "--topic", "dlq.of.salaries=letters", "--acls"))
+                    .contains("--accept acls:letters");
+            assertThat(backup.fail("restore", "--topic", "dlq.of.salaries=dlq.of.before", "--acls"))
+                    .contains("User:eve", "--accept acls:dlq.of.before");
+
+            backup.succeed("restore", "--topic", "salaries=before,dlq.of.salaries=dlq.of.before", "--acls");
+            backup.delete("dlq.of.salaries");
+            backup.succeed("restore", "--topic", "dlq.of.salaries");
+        }
+    }
+
+    @Test
+    void mirroredDeadLettersWaitForTheAclsOfTheirSource() throws Exception {
+        try (var sites = new MirrorSites(CLOSED, Map.of(), OPEN_WITHOUT_ACL)) {
+            add(sites.source, AclPermissionType.ALLOW, "User:payroll", "salaries");
+            sites.source.create("dlq.of.salaries", Map.of());
+
+            assertThat(sites.run("start", "old", "--topics", "dlq.*").err()).contains("open to all users", "--acls");
+
+            assertThat(sites.run("start", "old", "--topics", "dlq.*", "--acls").err())
+                    .contains("open to all users", "add that topic");
+
+            sites.source.create("salaries", Map.of());
+            sites.succeed("start", "old", "--topics", ".*salaries", "--acls");
+            Await.until(() -> sites.mirror.admin.listTopics().names().get().size() == 2);
+        }
+    }
+
+    @Test
     void aMirrorThatWouldBeOpenToAllWaitsForItsAcls() throws Exception {
         try (var sites = new MirrorSites(CLOSED, Map.of(), OPEN_WITHOUT_ACL)) {
             sites.succeed("start", "old", "--topics", "salaries");

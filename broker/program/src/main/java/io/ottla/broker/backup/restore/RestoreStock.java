@@ -18,6 +18,7 @@ import io.ottla.broker.transfer.stock.ReadingGroup;
 import io.ottla.broker.transfer.stock.TargetStock;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Standing;
+import io.ottla.controller.image.LetterTopics;
 import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;
@@ -82,18 +83,31 @@ record RestoreStock(BrokerCalls brokers, Wish wish, Point point, Map<String, Sav
     /** Only the built-in authorizer tells what a topic without ACLs allows. */
     private void addExposed(TargetStock stock, List<Target> begun) throws IOException {
         List<Acl> savedAcls = point.access().acls().orElse(List.of());
-        if (savedAcls.isEmpty() || wish.has(Wish.Option.ACLS)) {
+        if (savedAcls.isEmpty()
+                || (wish.has(Wish.Option.ACLS)
+                        && chosen.values().stream().noneMatch(saved -> LetterTopics.includes(saved.name())))) {
             return;
         }
         boolean allowsWithoutAcl = StandingField.in(Nodes.ownFields(brokers, List.of(StandingField.question())))
                 .filter(Standing::allowWithoutAcl)
                 .isPresent();
-        var exposure = new Exposure(savedAcls, Acls.all(brokers).value(), allowsWithoutAcl);
+        var exposure = new Exposure(savedAcls, Acls.all(brokers).value(), allowsWithoutAcl, this::bringsAcls);
         Map<String, SavedTopic> fresh = new TreeMap<>(chosen);
         begun.forEach(topic -> fresh.remove(topic.name()));
         fresh.forEach((name, saved) -> exposure.of(saved.name(), name)
-                .ifPresent(
-                        sentence -> stock.add(Gap.Kind.ACLS.gap(name, List.of(name), sentence, "Add --acls."), true)));
+                .ifPresent(sentence ->
+                        stock.add(Gap.Kind.ACLS.gap(name, List.of(name), sentence, adviceOnAcls(saved)), true)));
+    }
+
+    private boolean bringsAcls(String original, String copy) {
+        return wish.has(Wish.Option.ACLS)
+                && (wish.topics().isEmpty() || original.equals(wish.topics().get(copy)));
+    }
+
+    private static String adviceOnAcls(SavedTopic saved) {
+        return LetterTopics.includes(saved.name())
+                ? "Restore dead letters as dlq.of.NAME, together with their source as NAME, and add --acls."
+                : "Add --acls.";
     }
 
     private TargetStock.Group changesOf(SavedGroup group, Set<String> unrenamed) {

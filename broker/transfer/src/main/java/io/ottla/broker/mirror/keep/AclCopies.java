@@ -10,6 +10,7 @@ import io.ottla.controller.access.AccessKeys;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Hosts;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.image.LetterTopics;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,20 +42,26 @@ final class AclCopies {
     /**
      * Returns the topics whose mirrors would gain readers without the source's ACLs, and notes a problem for each. A
      * plug-in here may have its own rules, so only the built-in authorizer is checked.
+     *
+     * @param withAcls true if the mirrors get their ACLs. Dead letters also need those of their source
      */
-    static Set<String> findExposed(Round round, Collection<String> topics) throws IOException {
+    static Set<String> findExposed(Round round, Set<String> topics, boolean withAcls) throws IOException {
         var policy = AccessKeys.standardPolicy(round.view.brokerConfigs().given());
         Set<String> exposed = new TreeSet<>();
-        if (policy.isEmpty() || topics.isEmpty()) {
+        if (policy.isEmpty() || topics.stream().noneMatch(name -> !withAcls || LetterTopics.includes(name))) {
             return exposed;
         }
         Reply<List<Acl>> there = HiddenNames.aclsOf(round.source);
-        var exposure =
-                new Exposure(there.value(), all(round.own, "here"), policy.get().allowWithoutAcl());
+        var exposure = new Exposure(
+                there.value(),
+                all(round.own, "here"),
+                policy.get().allowWithoutAcl(),
+                (name, same) -> withAcls && (topics.contains(name) || round.follows(name)));
         for (String name : topics) {
             exposure.of(name, name).ifPresent(sentence -> {
                 exposed.add(name);
-                round.problem(sentence + ". Create such ACLs here, or add --acls to 'ottla mirror start'");
+                round.problem(sentence + ". Create such ACLs here, or add " + (withAcls ? "that topic" : "--acls")
+                        + " to 'ottla mirror start'");
             });
         }
         return exposed;

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -55,13 +56,13 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view, lon
             List<String> warnings = new ArrayList<>();
             if (wish.acls()) {
                 warnings.addAll(AclCopies.checkHosts(round, acls));
-            } else {
-                AclCopies.findExposed(
-                        round,
-                        topics.keySet().stream()
-                                .filter(name -> round.topic(name) == null)
-                                .toList());
             }
+            AclCopies.findExposed(
+                    round,
+                    topics.keySet().stream()
+                            .filter(name -> round.topic(name) == null)
+                            .collect(Collectors.toCollection(TreeSet::new)),
+                    wish.acls());
             List<String> problems = round.problems();
             if (problems.isEmpty()) {
                 Map<String, Map<String, String>> settings = new SourceSettings(round).read(topics.keySet());

@@ -49,9 +49,7 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
             }
         }
         round.unsettledTopics.addAll(missing.keySet());
-        if (!round.choice.acls()) {
-            missing.keySet().removeAll(AclCopies.findExposed(round, missing.keySet()));
-        }
+        missing.keySet().removeAll(AclCopies.findExposed(round, missing.keySet(), round.choice.acls()));
         if (!missing.isEmpty() && copyAclsOf(missing.keySet())) {
             createAll(missing);
         }

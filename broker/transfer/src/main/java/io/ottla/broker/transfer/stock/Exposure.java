@@ -3,8 +3,11 @@ package io.ottla.broker.transfer.stock;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.image.LetterTopics;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * Finds the copies that more users could read than their originals, since the ACLs stay behind. A grant that only the
@@ -13,12 +16,39 @@ import java.util.Optional;
  * @param there the ACLs of the original's cluster
  * @param here the ACLs of the copy's cluster
  * @param allowsWithoutAcl the {@code allow.everyone.if.no.acl.found} of the copy's cluster
+ * @param bringsAcls tells if the ACLs of an original come along for a copy, by their names
  */
-public record Exposure(List<Acl> there, List<Acl> here, boolean allowsWithoutAcl) {
+public record Exposure(
+        List<Acl> there, List<Acl> here, boolean allowsWithoutAcl, BiPredicate<String, String> bringsAcls) {
     private static final String EVERYBODY = "User:*";
 
     /** Returns a sentence on the readers that the topic {@code copy} would gain; empty if it gains none. */
     public Optional<String> of(String original, String copy) {
+        return bringsAcls.test(original, copy)
+                ? ofLetters(original, copy)
+                : withoutAcls(original, copy).or(() -> ofLetters(original, copy));
+    }
+
+    /** The ACLs of a source also guard its {@link LetterTopics}, but only while their name tells that source. */
+    private Optional<String> ofLetters(String original, String copy) {
+        if (there.isEmpty() || !LetterTopics.includes(original)) {
+            return Optional.empty();
+        }
+        if (!LetterTopics.includes(copy)) {
+            return Optional.of(copy + " may show the dead letters in " + original
+                    + " to users who may not read their source, since only a name dlq.of.SOURCE has that guard");
+        }
+        return sourceOf(original)
+                .flatMap(source -> sourceOf(copy).flatMap(ofCopy -> of(source, ofCopy)))
+                .map(sentence -> copy + " has the readers of its source, and " + sentence);
+    }
+
+    /** Empty for a name with a hash. */
+    private static Optional<String> sourceOf(String letters) {
+        return LetterTopics.sourceOf(letters, Collections.emptyNavigableSet());
+    }
+
+    private Optional<String> withoutAcls(String original, String copy) {
         List<Acl> former = there.stream().filter(acl -> holdsFor(acl, original)).toList();
         if (former.isEmpty()) {
             return Optional.empty();
