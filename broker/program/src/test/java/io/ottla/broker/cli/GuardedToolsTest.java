@@ -39,10 +39,12 @@ class GuardedToolsTest {
                 .build());
         user = ShortFormUser.at(broker.endpoints().getFirst());
         user.run(0, "topics create orders.eu orders-eu");
+        user.run(0, "topics create retries ottla.delivery.delay.ms=1h");
         Map<String, Object> client = Map.of("bootstrap.servers", broker.bootstrapServers());
         try (var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer());
                 Admin admin = Admin.create(client)) {
             producer.send(new ProducerRecord<>("orders-eu", "value")).get();
+            producer.send(new ProducerRecord<>("retries", "value")).get();
             admin.alterConsumerGroupOffsets(
                             "billing", Map.of(new TopicPartition("orders-eu", 0), new OffsetAndMetadata(0)))
                     .all()
@@ -71,6 +73,7 @@ class GuardedToolsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             topics --delete --topic orders-eu                                   | loses up to 1 record
+            topics --delete --topic retries                                     | not yet due
             topics -delete -topic=orders.*                                      | orders-eu loses
             topics --delete --topic orders.eu,orders-eu                         | orders-eu loses
             topics --alter --topic orders.eu --partitions 2                     | move keys

@@ -6,6 +6,7 @@ import io.ottla.broker.cli.listing.TopicOffsets;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
@@ -17,6 +18,8 @@ import io.ottla.broker.provision.plan.Alteration;
 import io.ottla.broker.provision.plan.Change;
 import io.ottla.broker.provision.plan.ClusterTopics;
 import io.ottla.broker.provision.plan.Plan;
+import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
@@ -195,15 +198,32 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
 
     public void checkDeletion(List<MetadataResponseTopic> topics) throws IOException {
         TopicOffsets offsets = TopicOffsets.read(client.impatient(), topics);
-        topics.forEach(topic -> checkDeletion(topic, offsets.span(topic)));
+        Set<String> delayed = delayedAmong(topics);
+        topics.forEach(topic -> checkDeletion(topic, offsets.span(topic), delayed.contains(topic.name())));
     }
 
-    private void checkDeletion(MetadataResponseTopic topic, OptionalLong records) {
+    /** Leaves out the topics whose settings the user may not see. */
+    private Set<String> delayedAmong(List<MetadataResponseTopic> topics) throws IOException {
+        var resources = topics.stream().map(topic -> ConfigResource.topic(topic.name()));
+        return Configs.describe(client, resources.toList(), List.of(OttlaConfigKeys.DELIVERY_DELAY_MS)).stream()
+                .map(Reply::value)
+                .filter(found -> !found.values()
+                        .getOrDefault(OttlaConfigKeys.DELIVERY_DELAY_MS, "0")
+                        .equals("0"))
+                .map(found -> found.resource().name())
+                .collect(Collectors.toSet());
+    }
+
+    /** @param isDelayed true if the offsets leave out the records that are not yet due */
+    private void checkDeletion(MetadataResponseTopic topic, OptionalLong records, boolean isDelayed) {
         String subject = "the topic " + topic.name();
         if (isOfCluster(topic)) {
             outcome.problem(subject + " holds state of the cluster itself, so this command does not delete it");
         } else if (records.isEmpty()) {
             outcome.harm(subject + " may lose records, but not all its leaders tell how many");
+        } else if (isDelayed) {
+            outcome.harm(subject + " loses up to " + Words.some(records.getAsLong(), "due record")
+                    + ", and all records that are not yet due");
         } else if (records.getAsLong() > 0) {
             outcome.harm(subject + " loses up to " + Words.some(records.getAsLong(), "record"));
         }
