@@ -261,6 +261,32 @@ class RecordEdgesTest {
                 .contains("would lose its key", "wrote 0 records");
     }
 
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void keysDoNotBecomePartOfValues() throws Exception {
+        create("pairs", 1, Map.of());
+        shell.succeeds("echo v | ottla write $AT pairs --key k");
+
+        assertThat(shell.run("ottla read $AT pairs --keys | ottla write $AT pairs")
+                        .errors())
+                .contains("add --keys", "wrote 0 records");
+        assertThat(shell.succeeds("ottla read $AT pairs --keys | ottla write $AT pairs --keys")
+                        .errors())
+                .contains("wrote 1 record");
+    }
+
+    @Test
+    void aSavedTopicDoesNotLackItsWaitingRecordsInSilence() throws Exception {
+        create("retries", 1, Map.of("ottla.delivery.delay.ms", "3600000"));
+        shell.succeeds("echo v | ottla write $AT retries");
+
+        ToolResult saved = shell.run("ottla read $AT retries --json");
+
+        assertThat(saved.errors()).contains("not yet due", "--stop-early");
+        assertThat(saved.exitCode()).isEqualTo(1);
+        shell.succeeds("ottla read $AT retries --json --stop-early && ottla read $AT retries --json --until 2h");
+    }
+
     /** The first records of all partitions together exceed the heap. */
     @Test
     void largeRecordsOfManyPartitionsAreMerged() throws Exception {

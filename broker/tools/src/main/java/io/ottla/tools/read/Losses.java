@@ -10,7 +10,9 @@ import io.ottla.tools.encode.RecordJson;
 import io.ottla.tools.registry.Part;
 import java.util.EnumSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 
@@ -21,6 +23,9 @@ import org.apache.kafka.common.header.Header;
 final class Losses {
     private static final String REMEDY =
             "; --json keeps each record as it is, and --format prints lines without this check";
+
+    /** The options with which {@code ottla write} splits a line, or is told to store it as it is. */
+    private static final Pattern READS_KEYS_ON_PURPOSE = Pattern.compile("--(keys|plain|whole|key-separator(=.*)?)");
 
     private enum Cause {
         NULL("is null, which a line cannot tell from an empty value"),
@@ -67,7 +72,7 @@ final class Losses {
     void checkValue(ConsumerRecord<byte[], byte[]> record) {
         byte[] value = decoder.bytes(record, Part.VALUE);
         boolean isFirst = isFirstLine;
-        checkCopy(record, record.key() != null, "keys, headers, timestamps or partitions");
+        checkCopy(record, false);
         if (isFirst && value != null && has(value, '{') && RecordJson.isTakenAsRecord(new String(value, UTF_8))) {
             tell(Cause.RECORD, record, Part.VALUE);
         }
@@ -77,7 +82,7 @@ final class Losses {
 
     /** For a line with the key, a tab and the value. */
     void checkKeyAndValue(ConsumerRecord<byte[], byte[]> record) {
-        checkCopy(record, false, "headers, timestamps or partitions");
+        checkCopy(record, true);
         checkOrder(record);
         byte[] key = decoder.bytes(record, Part.KEY);
         if (key != null && key.length == 0) {
@@ -90,12 +95,19 @@ final class Losses {
     }
 
     /** Other programs, such as grep, expect no more than the lines have. */
-    private void checkCopy(ConsumerRecord<byte[], byte[]> record, boolean losesKey, String missingFields) {
+    private void checkCopy(ConsumerRecord<byte[], byte[]> record, boolean hasKeys) {
+        boolean losesKey = !hasKeys && record.key() != null;
         if (isFirstLine) {
             isFirstLine = false;
-            feedsWriteCommand = printer.feedsWriteCommand();
+            List<String> command = printer.writeCommand();
+            feedsWriteCommand = !command.isEmpty();
+            if (feedsWriteCommand && hasKeys && command.stream().noneMatch(READS_KEYS_ON_PURPOSE.asMatchPredicate())) {
+                throw new FailedException("'ottla write' would take each key as a part of its value;"
+                        + " add --keys to that command too, or copy by --json");
+            }
             if (feedsWriteCommand) {
-                printer.warn("these lines give 'ottla write' no " + missingFields + REMEDY);
+                printer.warn("these lines give 'ottla write' no " + (hasKeys ? "" : "keys, ")
+                        + "headers, timestamps or partitions" + REMEDY);
             }
         }
         if (feedsWriteCommand && (losesKey || record.headers().iterator().hasNext())) {

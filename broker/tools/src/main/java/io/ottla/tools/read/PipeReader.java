@@ -18,6 +18,7 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.function.IntSupplier;
 
@@ -45,35 +46,38 @@ final class PipeReader {
         return poll.getAsInt() > 0 && (request.getShort(RETURNED_EVENTS_AT) & ERROR_OR_HANG_UP) != 0;
     }
 
-    /** Tells if the reader is {@code ottla write}, or its launcher. False on a system without /proc. */
-    static boolean isWriteCommand() {
+    /** Returns the reader's command line if it is {@code ottla write}, or its launcher. Empty on a system without /proc. */
+    static List<String> writeCommand() {
         try {
             Path pipe = Files.readSymbolicLink(Path.of("/proc/self/fd/" + STANDARD_OUTPUT));
             if (!pipe.toString().startsWith("pipe:")) {
-                return false;
+                return List.of();
             }
             try (DirectoryStream<Path> processes = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
                 for (Path process : processes) {
-                    if (isWriteCommandAt(pipe, process)) {
-                        return true;
+                    List<String> command = writeCommandAt(pipe, process);
+                    if (!command.isEmpty()) {
+                        return command;
                     }
                 }
             }
-            return false;
+            return List.of();
         } catch (IOException | DirectoryIteratorException unknown) {
-            return false;
+            return List.of();
         }
     }
 
-    private static boolean isWriteCommandAt(Path pipe, Path process) {
+    private static List<String> writeCommandAt(Path pipe, Path process) {
         try {
             if (!Files.readSymbolicLink(process.resolve("fd/0")).equals(pipe)) {
-                return false;
+                return List.of();
             }
             String command = Files.readString(process.resolve("cmdline"), StandardCharsets.ISO_8859_1);
-            return command.contains("io.ottla.tools.write.") || command.contains("ottla\0write\0");
+            return command.contains("io.ottla.tools.write.") || command.contains("ottla\0write\0")
+                    ? List.of(command.split("\0"))
+                    : List.of();
         } catch (IOException endedOrOfAnotherUser) {
-            return false;
+            return List.of();
         }
     }
 

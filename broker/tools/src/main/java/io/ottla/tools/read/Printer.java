@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.channels.WritableByteChannel;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -35,7 +36,7 @@ final class Printer implements Scan.Observer {
     private final Consumer<String> warnings;
     private final ByteText pending = new ByteText();
     private BooleanSupplier hasReaderEnded = () -> false;
-    private BooleanSupplier isReaderWriteCommand = () -> false;
+    private Supplier<List<String>> writeCommand = List::of;
     private Optional<Supplier<String>> progress = Optional.empty();
     private boolean isFlawed;
     private long printedAtNanos = System.nanoTime();
@@ -55,13 +56,13 @@ final class Printer implements Scan.Observer {
                 new FileOutputStream(FileDescriptor.out).getChannel(),
                 new ProgressBar(System.err, Terminal.ofStandardError()));
         printer.hasReaderEnded = new PipeReader()::hasEnded;
-        printer.isReaderWriteCommand = PipeReader::isWriteCommand;
+        printer.writeCommand = PipeReader::writeCommand;
         return printer;
     }
 
-    /** Tells if the output is known to go straight to {@code ottla write}. */
-    boolean feedsWriteCommand() {
-        return isReaderWriteCommand.getAsBoolean();
+    /** Returns the command line of the {@code ottla write} that gets the output. Empty if none is known. */
+    List<String> writeCommand() {
+        return writeCommand.get();
     }
 
     /** @param text stands beside the bar; empty for no bar */

@@ -38,7 +38,7 @@ public final class ReadCommand {
                     .orShort("-f"),
             flag(
                     "--stop-early",
-                    "Ends a partition at its first record that is too new for --until, and at an open transaction. That is faster, but may miss records."),
+                    "Ends a partition at its first record that is too new for --until, at an open transaction, and at delayed records. That is faster, but may miss records."),
             flag("--uncommitted", "Also prints the records of open and aborted transactions."));
 
     private static final List<Option<?>> LAYOUT = List.of(
@@ -108,8 +108,12 @@ public final class ReadCommand {
         settings.put("isolation.level", isCommitted ? "read_committed" : "read_uncommitted");
         if (!options.has("--follow")) {
             Runnable lastCheck = TopicIds.ofLongRead(given, selection.topics(), printer::warn);
-            readToEnds(reading, selection, settings, isCommitted);
+            Optional<DelayedTopics> delayed = options.has("--json") && !selection.stopsEarly()
+                    ? Optional.of(new DelayedTopics(given, selection))
+                    : Optional.empty();
+            boolean isAtEnd = readToEnds(reading, selection, settings, isCommitted);
             lastCheck.run();
+            delayed.filter(_ -> isAtEnd).ifPresent(DelayedTopics::check);
             return;
         }
         try (TopicIds ids = new TopicIds(given, selection.topics(), printer::warn)) {
