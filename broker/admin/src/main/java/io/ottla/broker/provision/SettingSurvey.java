@@ -18,6 +18,7 @@ import io.ottla.controller.configdef.ConfigSource;
 import io.ottla.controller.configdef.ConfigType;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.configdef.InvalidConfigException;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ErrorCode;
@@ -51,6 +52,11 @@ public record SettingSurvey(BrokerCalls brokers) {
         if (!wanted.configs().isEmpty()) {
             Map<String, String> values =
                     described(ConfigResource.topic(present.name())).values();
+            if (wanted.configs().containsKey(OttlaConfigKeys.ACKS_ALL_FLUSH)) {
+                Survey.inheritedFlushes(brokers, List.of(present.name()))
+                        .values()
+                        .forEach(values::putAll);
+            }
             values.keySet().retainAll(wanted.configs().keySet());
             // A topic lists Ottla's own keys only where they are set.
             wanted.configs()

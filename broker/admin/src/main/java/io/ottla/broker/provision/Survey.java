@@ -26,6 +26,7 @@ import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigType;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.configdef.InvalidConfigException;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.decide.TopicNames;
 import io.ottla.controller.image.ClientQuotasImage.Entity;
 import io.ottla.controller.image.ConfigResource;
@@ -262,16 +263,31 @@ public final class Survey {
                 ConfigResource.Type.TOPIC,
                 topics.stream().map(MetadataResponseTopic::name).toList(),
                 acceptsDenial);
+        var flushes = inheritedFlushes(
+                brokers, topics.stream().map(MetadataResponseTopic::name).toList());
         Map<String, Found.Topic> found = new TreeMap<>();
         for (MetadataResponseTopic topic : topics) {
             Configs.Described all = settings.get(topic.name());
             var inherited = all.values(entry -> !all.isOwn(entry) && Found.GUARDED_KEYS.contains(entry.name()));
+            inherited.putAll(flushes.getOrDefault(topic.name(), Map.of()));
             found.put(
                     topic.name(),
                     new Found.Topic(
                             topic.partitions().size(), replicas(topic, moves), all.values(all::isOwn), inherited));
         }
         return Collections.unmodifiableMap(found);
+    }
+
+    /** A topic tells the brokers' value of this key only to a client that names the key. */
+    static Map<String, Map<String, String>> inheritedFlushes(BrokerCalls brokers, List<String> topics)
+            throws IOException {
+        Map<String, Map<String, String>> inherited = new HashMap<>();
+        var resources = topics.stream().map(ConfigResource::topic).toList();
+        for (var reply : Configs.describe(brokers, resources, List.of(OttlaConfigKeys.ACKS_ALL_FLUSH))) {
+            Configs.Described told = reply.value();
+            inherited.put(told.resource().name(), told.values(entry -> !told.isOwn(entry)));
+        }
+        return inherited;
     }
 
     /** A partition that is being moved lists both its old and its new replicas. Only the new ones count. */

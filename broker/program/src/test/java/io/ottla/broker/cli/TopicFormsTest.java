@@ -71,6 +71,30 @@ class TopicFormsTest {
         user.run(0, "topics create prices -p 1 cleanup.policy=delete segment.ms=7d --if-not-exists");
     }
 
+    @Test
+    void policiesMayComeInAnyOrder() {
+        user.run(0, "topics create both cleanup.policy=compact,delete");
+
+        user.run(0, "topics create both cleanup.policy=delete,compact --if-not-exists");
+    }
+
+    @Test
+    void anInheritedFsyncCounts() {
+        try (Ottla safe = Ottla.start(Settings.builder()
+                .temporaryData()
+                .listen("127.0.0.1", 0)
+                .set("ottla.defaults", "ottla")
+                .build())) {
+            ShortFormUser owner = ShortFormUser.at(safe.endpoints().getFirst());
+            owner.run(0, "topics create paid");
+
+            assertThat(owner.run(1, "topics alter paid ottla.acks.all.flush.enable=false"))
+                    .contains("from true to false", "--force");
+            owner.run(0, "topics create paid ottla.acks.all.flush.enable=true --if-not-exists");
+            owner.run(1, "topics create paid ottla.acks.all.flush.enable=false --if-not-exists");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"retention.ms=168", "retention.ms=0", "retention.ms=604800", "retention.bytes=10"})
     void aRetentionThatSeemsToLackItsUnitNeedsForce(String setting) {

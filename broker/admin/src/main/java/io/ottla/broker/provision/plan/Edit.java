@@ -6,6 +6,7 @@ import io.ottla.controller.configdef.InvalidConfigException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,10 +35,16 @@ public record Edit<V>(String key, Optional<V> before, Optional<V> after) {
 
     private static boolean keepsMeaning(ConfigKey key, Edit<String> edit) {
         try {
-            return edit.before.map(key::parse).equals(edit.after.map(key::parse));
+            return edit.before.map(text -> meaning(key, text)).equals(edit.after.map(text -> meaning(key, text)));
         } catch (InvalidConfigException leftToTheClusterToJudge) {
             return false;
         }
+    }
+
+    /** The order of a list, as in {@code cleanup.policy=delete,compact}, means nothing for topics and groups. */
+    private static Object meaning(ConfigKey key, String text) {
+        Object value = key.parse(text);
+        return value instanceof List<?> items ? Set.copyOf(items) : value;
     }
 
     static <V> String text(List<Edit<V>> edits, Function<V, String> shown) {

@@ -35,7 +35,7 @@ public record Found(
     /**
      * @param replicas the numbers of replicas that its partitions have, once the running moves have ended
      * @param own the settings of the topic itself
-     * @param inherited the values of the {@link #GUARDED_KEYS} that {@code own} lacks
+     * @param inherited the values of the {@link #GUARDED_KEYS}, and of the fsync for acks=all, that {@code own} lacks
      */
     public record Topic(
             int partitions, SortedSet<Integer> replicas, Map<String, String> own, Map<String, String> inherited) {
