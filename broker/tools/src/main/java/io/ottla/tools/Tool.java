@@ -82,11 +82,15 @@ public final class Tool {
             OwnTopicKeys.allow(arguments);
         }
         String[] passed = isShortAdminTool ? guarded(main, args) : args;
+        ReportedErrors reported = new ReportedErrors(System.out);
+        if (isShortAdminTool && arguments.has("--?(reset-offsets|delete-offsets|delete)")) {
+            System.setOut(reported);
+        }
         // Reflection would wrap the tool's exception, and Java would print both.
         MethodHandles.publicLookup()
                 .findStatic(Class.forName(main), "main", MethodType.methodType(void.class, String[].class))
                 .invokeExact(passed);
-        if (isShortAdminTool && errors.hasFailedRequest()) {
+        if (isShortAdminTool && (errors.hasFailedRequest() || reported.hasError())) {
             System.exit(FAILED);
         }
     }

@@ -29,6 +29,10 @@ class GuardedOptionsTest {
             assertThat(run(1, "configs" + alter + "168")).contains("may delete records; this needs --force");
             assertThat(run(0, "configs" + alter + "168 --force")).contains("Completed updating");
             run(0, "kafka-configs" + alter + "24");
+
+            String reset = " --reset-offsets --group billing --to-latest --execute --topic ";
+            assertThat(run(1, "groups" + reset + "missing")).contains("Error: ");
+            run(0, "groups" + reset + "orders-eu");
         }
     }
 
