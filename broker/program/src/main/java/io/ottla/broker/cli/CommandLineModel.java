@@ -20,9 +20,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The options of {@code ottla start}, their parser, and the wording of wrong arguments for all commands. */
 final class CommandLineModel {
     private static final Option<Path> CONFIG = Option.path(
-            "--config",
-            "FILE",
-            "A server.properties with Kafka's own keys. Keys that it does not set have Kafka's defaults.");
+            "--config", "FILE", "A server.properties with Kafka's own keys. It changes only the keys that it names.");
     private static final Option<Path> ENVIRONMENT = Option.path(
             "--environment",
             "FILE",

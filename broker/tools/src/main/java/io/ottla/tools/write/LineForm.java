@@ -139,7 +139,8 @@ final class LineForm implements Input.Form {
         }
         int end = text.indexOf(keySeparator.get());
         if (end < 0) {
-            throw new FailedException("it lacks the key's separator " + CompactJson.of(keySeparator.get()));
+            throw new FailedException("it lacks the key's separator " + CompactJson.of(keySeparator.get())
+                    + "; correct the line, or name another separator by --key-separator");
         }
         // 'read --keys' prints nothing for a null key. Empty keys would all go to one partition.
         return Optional.of(Draft.of(

@@ -51,7 +51,7 @@ record Safeguard(BiPredicate<Object, Object> weakening, String effect) {
             guard(OttlaConfigKeys.DELIVERY_DELAY_MS, Safeguard::lowered, "delivers waiting records early"));
 
     static final Map<String, Safeguard> OF_GROUPS = Map.ofEntries(
-            guard("errors.deadletterqueue.topic.name", Safeguard::emptied, NO_LETTERS),
+            guard("errors.deadletterqueue.topic.name", Safeguard::emptied, "ends its dead letters in that topic"),
             guard(
                     "errors.deadletterqueue.copy.record.enable",
                     TURNED_OFF,
