@@ -226,13 +226,13 @@ final class LocalCluster {
                     + " nodes; start all of them, or give another folder by --data");
         }
         ClosedPaths.createPrivateFolders(folder);
-        // The logs and settings of the nodes lie beside their data.
-        ClosedPaths.closeToOthers(folder);
         if (certificates.isPresent() && !certificates.get().exists()) {
             certificates.get().make(List.of("localhost", "127.0.0.1", "::1"), List.of("client"), VALID, false);
         }
         for (LocalNode node : nodes) {
             FileDisk.forThisSystem().createFolders(node.data());
+            // The log lies beside the data. The cluster's folder may have other uses, and so keeps its rights.
+            ClosedPaths.closeToOthers(node.data().getParent());
             Files.writeString(node.settings(), settingsOf(node), StandardCharsets.UTF_8);
         }
         return empty;

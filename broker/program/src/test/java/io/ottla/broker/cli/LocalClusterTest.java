@@ -68,6 +68,20 @@ class LocalClusterTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void inAFolderWithOtherUsesOnlyTheNodesAreClosed() throws IOException {
+        var open = PosixFilePermissions.fromString("rwxr-xr-x");
+        Path node = Files.createDirectories(temp.resolve("my cluster/node-1"));
+        Files.setPosixFilePermissions(node, open);
+        Files.setPosixFilePermissions(node.getParent(), open);
+
+        cluster(1).prepare(false);
+
+        assertThat(Files.getPosixFilePermissions(node.getParent())).isEqualTo(open);
+        assertThat(Files.getPosixFilePermissions(node)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    }
+
+    @Test
     void consolesMakeChangesOnlyIfAskedTo() throws IOException {
         LocalCluster cluster = cluster(1);
         cluster.prepare(false);
