@@ -31,11 +31,16 @@ public final class NodeDefaults {
         if (!temporaryData && !values.containsKey("log.dirs") && !values.containsKey("log.dir")) {
             values.put("log.dir", folder(FOLDER, KAFKAS_FOLDER, keys.warnings()));
         }
-        if (!values.containsKey("listeners")
-                && !keys.nameControllers()
-                && (!keys.has("advertised.listeners") || areLoopback(keys.get("advertised.listeners")))) {
+        if (!values.containsKey("listeners") && staysOnLoopback(keys, OpenDoors.isInImage())) {
             values.put("listeners", LISTENER);
         }
+    }
+
+    /** Ottla's image stays open, since a published port does not lead to a container's loopback address. */
+    static boolean staysOnLoopback(NodeKeys keys, boolean isInImage) {
+        return !isInImage
+                && !keys.nameControllers()
+                && (!keys.has("advertised.listeners") || areLoopback(keys.get("advertised.listeners")));
     }
 
     /** True if these keys name no controllers, so that the node is the only one of its cluster. */

@@ -55,8 +55,7 @@ final class OpenDoors {
     /** Refuses a console that shows all messages to other machines without a login. */
     static void checkConsole(Endpoint console, Listener source, Map<String, String> given) {
         boolean isAskedFor =
-                !given.getOrDefault(OttlaKeys.CONSOLE_LOGINS_LISTENER, "").isBlank()
-                        || "true".equals(System.getenv(IN_CONTAINER));
+                !given.getOrDefault(OttlaKeys.CONSOLE_LOGINS_LISTENER, "").isBlank() || isInImage();
         if (!isAskedFor && !PortSource.needsLogin(source, given) && !isLoopback(console.host())) {
             throw SettingsException.about(
                     OttlaKeys.CONSOLE_LISTENER,
@@ -65,6 +64,10 @@ final class OpenDoors {
                             + ", or set "
                             + OttlaKeys.CONSOLE_LOGINS_LISTENER + "=" + source.name() + " to open it without logins");
         }
+    }
+
+    static boolean isInImage() {
+        return "true".equals(System.getenv(IN_CONTAINER));
     }
 
     private static boolean namesUsers(String listener, SecurityProtocol protocol, Map<String, String> given) {

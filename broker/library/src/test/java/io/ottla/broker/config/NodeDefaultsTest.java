@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,14 @@ class NodeDefaultsTest {
 
         assertThat(chosen()).isEqualTo(ofKafka);
         assertThat(warnings).singleElement().asString().contains("set log.dirs");
+    }
+
+    @Test
+    void aSingleNodeStaysOnLoopbackExceptInTheImage() {
+        NodeKeys keys = new NodeKeys(Map.of("num.partitions", "3"), Map.of(), Map.of(), warnings);
+
+        assertThat(NodeDefaults.staysOnLoopback(keys, false)).isTrue();
+        assertThat(NodeDefaults.staysOnLoopback(keys, true)).isFalse();
     }
 
     @Test
