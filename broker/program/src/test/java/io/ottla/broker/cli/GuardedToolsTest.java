@@ -101,6 +101,7 @@ class GuardedToolsTest {
             topics --alter --topic __consumer.* --partitions 9 --force          | state of the cluster
             topics --create --topic last --partitions 6 --config cleanup.policy=compact --if-not-exists | 1 partition, not 6; cleanup.policy=delete, not compact
             topics --alter --topic last --partitions many                       | wrong value
+            groups --reset-offsets --group nobody --all-topics --to-latest --execute | there is no group
             groups --delete --group nobody                                      | there is no group
             """)
     void aProblemEndsTheCommand(String line, String problem) {

@@ -41,8 +41,12 @@ final class GroupGuard implements Guard {
             }
             Optional<ResetTarget> target = target(options);
             for (String id : ids) {
-                // The tool also gives offsets to a group that does not exist yet.
-                if (changes.existsWithoutMembers(id) && target.isPresent()) {
+                // The tool also gives offsets to a group that does not exist yet, but only in named topics.
+                boolean exists = changes.existsWithoutMembers(id);
+                if (!exists && options.has("all-topics")) {
+                    outcome.problem("there is no group " + id + ", so --all-topics would reset nothing;"
+                            + " correct the name, or name the topics of a new group by --topic");
+                } else if (exists && target.isPresent()) {
                     for (Reset.Scope scope : scopes(options)) {
                         changes.checkReset(id, scope, target.get());
                     }
