@@ -213,6 +213,10 @@ final class SimulatedHost {
         unapplied = Optional.empty();
     }
 
+    ClusterPlan plan() {
+        return cluster.plan();
+    }
+
     List<Path> journalFiles() {
         return cluster.plan().logDirs().stream()
                 .flatMap(dir -> files().in(dir.resolve(JournalFolder.NAME)).stream())

@@ -40,8 +40,11 @@ record TieredPlan(
     /** @param prefixes returns the key prefix for the next start of a node */
     ClusterPlan cluster(RandomGenerator random, IntFunction<String> prefixes) {
         Set<ClusterPlan.Trait> traits = ClusterPlan.random(Pace.HURRIED, random).traits();
-        traits.retainAll(
-                Set.of(ClusterPlan.Trait.FLUSHES, ClusterPlan.Trait.SEVERAL_FOLDERS, ClusterPlan.Trait.NO_ELR));
+        traits.retainAll(Set.of(
+                ClusterPlan.Trait.FLUSHES,
+                ClusterPlan.Trait.NO_WAIT_FOR_DISK,
+                ClusterPlan.Trait.SEVERAL_FOLDERS,
+                ClusterPlan.Trait.NO_ELR));
         return new ClusterPlan(Pace.HURRIED, ClusterPlan.VOTERS, 1 + random.nextInt(2), traits, id ->
                 """
         rsm.config.storage.s3.bucket.name=simulated

@@ -60,12 +60,18 @@ record TieredWrites(UntieredLog leader, RandomGenerator random) {
                                 .map(entry -> entry.lastSequence() + 1)
                                 .orElse(0));
         ProduceRequest request = Requests.produceRequest(
-                1, TieredPlan.TOPIC, index(), Records.records(isTransactional ? batch.transactional() : batch));
+                acks(), TieredPlan.TOPIC, index(), Records.records(isTransactional ? batch.transactional() : batch));
         leader.node.handle(
                 ApiKey.PRODUCE,
                 PRODUCE_VERSION,
                 request.transactionalId(isTransactional ? "writer" + id : null),
                 answer -> {});
+    }
+
+    /** A run with default settings has power failures, which only records with acks=all must survive. */
+    private int acks() {
+        ClusterPlan plan = leader.node.host.plan();
+        return plan.has(ClusterPlan.Trait.FLUSHES) || plan.has(ClusterPlan.Trait.NO_WAIT_FOR_DISK) ? 1 : -1;
     }
 
     private void end(long id) {
