@@ -79,7 +79,7 @@ class BearerTokensTest {
                 "its signature is wrong",
                 new TestTokens(folder).of("admin"),
                 "it is no JSON Web Token",
-                "opaque",
+                "Zm9yZWlnbi10b2tlbg",
                 "one word",
                 tokens.of("admin") + " more");
     }
