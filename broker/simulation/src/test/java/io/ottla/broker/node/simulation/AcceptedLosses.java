@@ -117,6 +117,16 @@ final class AcceptedLosses {
         return wasFlushed ? Optional.empty() : Optional.of(Excuse.NEVER_FLUSHED);
     }
 
+    /** True if a power failure would be this batch's second fault, which only {@code flush.messages} has to survive. */
+    boolean isFlushedOnlyOnLostNodes(RecordBatch batch) {
+        List<SimulatedHost> holders = cluster.hosts().stream()
+                .filter(host -> batch.baseOffset() < flushedOffsets.getOrDefault(host.id, 0L))
+                .toList();
+        return !cluster.plan().has(ClusterPlan.Trait.FLUSHES)
+                && !holders.isEmpty()
+                && holders.stream().allMatch(SimulatedHost::isGone);
+    }
+
     /** The excuse if a new leader lacks a batch that the logs of the {@code holders} have. */
     Optional<Excuse> forElection(SimulatedHost leader, RecordBatch batch, List<SimulatedHost> holders) {
         if (holders.isEmpty() && cluster.hosts().stream().anyMatch(host -> isHarmed(host, batch))) {

@@ -168,7 +168,8 @@ final class ClusterChecks {
                 .filter(records -> cluster.excuses().sparesLastCopies()
                         && records.copies.onlyOn(host).stream()
                                 .anyMatch(batch ->
-                                        records.accepted.forFault(batch).isPresent()))
+                                        records.accepted.forFault(batch).isPresent()
+                                                || records.accepted.isFlushedOnlyOnLostNodes(batch)))
                 .flatMap(records -> records.files.segmentsOn(host).stream())
                 .toList();
     }
