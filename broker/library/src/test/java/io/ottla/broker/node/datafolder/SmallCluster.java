@@ -66,6 +66,8 @@ final class SmallCluster {
                 .set("transaction.state.log.num.partitions", "1")
                 .set("offsets.retention.minutes", Integer.toString(Integer.MAX_VALUE))
                 .set("transactional.id.expiration.ms", Integer.toString(Integer.MAX_VALUE))
+                // The records' fixed timestamps roll the segments, although they all arrive within a second.
+                .set("ottla.retention.from.arrival.enable", "false")
                 .set("log.cleaner.enable", "false");
     }
 
