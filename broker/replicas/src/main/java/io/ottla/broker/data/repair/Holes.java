@@ -1,13 +1,15 @@
 package io.ottla.broker.data.repair;
 
 import io.ottla.broker.data.follow.RangeReads;
+import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.partition.PartitionLog;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -36,12 +38,16 @@ final class Holes {
     private static final Logger LOG = LoggerFactory.getLogger(Holes.class);
 
     private final Partition partition;
+    private final ClusterViews views;
     private final RangeReads reads;
     private final RepairNews news;
     private final ShardTurn turn;
 
-    /** Kept in memory only, until the segments are written again. The command waits for that. */
-    private final List<OffsetRange> givenUp = new ArrayList<>();
+    /**
+     * Each hole maps to the replicas that its survey has asked. Kept in memory only, until the segments are written again.
+     * The command waits for that.
+     */
+    private final Map<OffsetRange, List<Integer>> givenUp = new LinkedHashMap<>();
 
     /** The holes of the last survey under the setting. Valid for {@link #running} and {@link #epoch}. */
     private List<OffsetRange> surveyed = List.of();
@@ -54,8 +60,9 @@ final class Holes {
     /** The time to tell the operator that readers wait. It is put off for as long as none has to. */
     private long warnAtMs;
 
-    Holes(Partition partition, RangeReads reads, RepairNews news, ShardTurn turn) {
+    Holes(Partition partition, ClusterViews views, RangeReads reads, RepairNews news, ShardTurn turn) {
         this.partition = partition;
+        this.views = views;
         this.reads = reads;
         this.news = news;
         this.turn = turn;
@@ -65,14 +72,14 @@ final class Holes {
 
     /** The hole with this offset, if an operator has given it up. Only a leader drops records, and its followers repair from it. */
     Optional<OffsetRange> givenUpAt(long offset) {
-        return givenUp.stream()
+        return stillGivenUp()
                 .filter(hole -> partition.leadership().leads() && hole.contains(offset))
                 .findFirst();
     }
 
     /** True if the repair of this damage needs no other replica. */
     boolean isGivenUp(OffsetRange damage) {
-        return partition.leadership().leads() && cover(givenUp.stream(), damage.fromOffset(), damage.toOffset());
+        return partition.leadership().leads() && cover(stillGivenUp(), damage.fromOffset(), damage.toOffset());
     }
 
     /**
@@ -86,9 +93,18 @@ final class Holes {
             return false;
         }
         Stream<OffsetRange> holes = Stream.concat(
-                repairAwaitsFollowers ? givenUp.stream() : Stream.empty(),
+                repairAwaitsFollowers ? stillGivenUp() : Stream.empty(),
                 partition.settings().acceptsLoss() ? surveyed.stream() : Stream.empty());
         return cover(holes, offset, damage.toOffset());
+    }
+
+    /**
+     * A replica that has returned since the survey may have a part of the hole. So that hole does not count until the command,
+     * which repeats its request, has had that replica asked too.
+     */
+    private Stream<OffsetRange> stillGivenUp() {
+        return givenUp.keySet().stream()
+                .filter(hole -> givenUp.get(hole).containsAll(Peers.sourcesOf(views, partition)));
     }
 
     private static boolean cover(Stream<OffsetRange> holes, long fromOffset, long toOffset) {
@@ -112,7 +128,7 @@ final class Holes {
         }
         List<OffsetRange> damage = partition.log().health().damage();
         // A truncation gives the offsets to other records.
-        givenUp.removeIf(hole -> damage.stream().noneMatch(hole::overlaps));
+        givenUp.keySet().removeIf(hole -> damage.stream().noneMatch(hole::overlaps));
         boolean leads = partition.leadership().leads();
         if (leads
                 && !damage.isEmpty()
@@ -164,12 +180,16 @@ final class Holes {
         new HoleSurvey(partition, reads, peers, unreadable().toList(), then).run();
     }
 
-    /** Returns false if the hole is given up already. */
-    boolean giveUp(OffsetRange hole) {
-        if (givenUp.contains(hole)) {
+    /**
+     * Returns false if the hole was given up before.
+     *
+     * @param asked the replicas that are known to lack it
+     */
+    boolean giveUp(OffsetRange hole, List<Integer> asked) {
+        if (givenUp.put(hole, asked) != null) {
             return false;
         }
         LOG.warn("An operator has given up the records of {} at the offsets {}", partition, hole);
-        return givenUp.add(hole);
+        return true;
     }
 }

@@ -51,7 +51,7 @@ final class TroubledReplica {
         this.news = news;
         this.turn = turn;
         this.machine = new TroubleMachine(turn.steadyMs());
-        this.holes = new Holes(partition, reads, news, turn);
+        this.holes = new Holes(partition, service.views(), reads, news, turn);
         this.gaps = new GapCheck(partition, service, follower, reads, news, turn);
         BooleanSupplier isStale = () -> machine.isStaleIn(partition.leadership().epoch());
         this.job = new RepairJob(
@@ -270,14 +270,14 @@ final class TroubledReplica {
     /** See {@link Repairs#giveUp}. */
     void giveUp(List<OffsetRange> wanted, Peers peers, Consumer<HoleReport> then) {
         holes.find(peers, report -> {
-            report.holesIn(wanted).forEach(this::giveUp);
+            report.holesIn(wanted).forEach(hole -> giveUp(hole, peers.running()));
             then.accept(report);
         });
     }
 
-    private void giveUp(OffsetRange hole) {
+    private void giveUp(OffsetRange hole, List<Integer> asked) {
         PartitionLog log = partition.log();
-        if (holes.giveUp(hole)) {
+        if (holes.giveUp(hole, asked)) {
             log.health().endDoubt(hole);
             table.coldReads().markEndOf(hole, partition, turn);
         }

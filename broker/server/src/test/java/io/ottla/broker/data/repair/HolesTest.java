@@ -7,6 +7,7 @@ import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.testkit.Guarantee;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,7 @@ class HolesTest {
         broker.service.partitions().ownerOf(partition.name()).send(turn -> {
             partition.log().health().noteDamage(DAMAGE.fromOffset(), DAMAGE.toOffset());
             // Nothing here asks another replica, or waits long enough for a warning.
-            holes = new Holes(partition, null, null, turn);
+            holes = new Holes(partition, broker.service.views(), null, null, turn);
             holes.step(Peers.of(broker.service.views(), partition).orElseThrow());
         });
         broker.settle();
@@ -34,24 +35,39 @@ class HolesTest {
 
     @Test
     void aReaderSkipsOnlyIfTheRestOfTheDamageIsGivenUp() {
-        holes.giveUp(new OffsetRange(2, 3));
-        holes.giveUp(new OffsetRange(0, 1));
+        giveUp(new OffsetRange(2, 3));
+        giveUp(new OffsetRange(0, 1));
         assertThat(holes.maySkip(DAMAGE, 0, true)).isFalse();
         assertThat(holes.maySkip(DAMAGE, 1, true)).isFalse();
         assertThat(holes.maySkip(DAMAGE, 2, true)).isTrue();
 
-        holes.giveUp(new OffsetRange(1, 2));
+        giveUp(new OffsetRange(1, 2));
         assertThat(holes.maySkip(DAMAGE, 0, true)).isTrue();
     }
 
     @Test
+    void aHoleCountsOnlyIfAllRunningReplicasWereAsked() {
+        holes.giveUp(DAMAGE, List.of());
+        assertThat(holes.maySkip(DAMAGE, 0, true)).isFalse();
+        assertThat(holes.isGivenUp(DAMAGE)).isFalse();
+        assertThat(holes.givenUpAt(0)).isEmpty();
+
+        giveUp(DAMAGE);
+        assertThat(holes.givenUpAt(0)).contains(DAMAGE);
+    }
+
+    @Test
     void theHolesOfAnEarlierEpochDoNotCountBeforeTheNextStep() {
-        holes.giveUp(DAMAGE);
+        giveUp(DAMAGE);
         assertThat(holes.maySkip(DAMAGE, 0, true)).isTrue();
 
         topic.elect(2);
         topic.leadAgain();
 
         assertThat(holes.maySkip(DAMAGE, 0, true)).isFalse();
+    }
+
+    private void giveUp(OffsetRange hole) {
+        holes.giveUp(hole, Peers.sourcesOf(broker.service.views(), topic.partition()));
     }
 }

@@ -208,6 +208,31 @@ class GivenUpRangeTest {
         }
     }
 
+    /** The repair waits for offset 3 until node 3 is back. That node lacks only the first of the given-up offsets. */
+    @Test
+    void aReplicaThatReturnsBeforeTheRepairSavesItsRecords() {
+        try (ScriptedPartition partition = new ScriptedPartition(1)) {
+            OffsetRange range = new OffsetRange(4, 6);
+            partition.create(List.of(1, 3));
+            partition.configure("min.insync.replicas", "1");
+            partition.fill(13);
+            partition.await("all is committed", () -> partition.log(3).highWatermark() == 13);
+
+            partition.restart(3, () -> {
+                partition.flip(3, 1, 1);
+                partition.lose(1, 1);
+                partition.awaitDamage(1);
+                assertThat(partition.giveUp(range).holes()).containsExactly(new OffsetRange(3, 6));
+            });
+            partition.cluster.run(3_000);
+            giveUpUntilSound(partition, range);
+
+            assertThat(partition.offsets(partition.state().leader()))
+                    .contains(3L, 5L, 6L)
+                    .doesNotContain(4L);
+        }
+    }
+
     /** Only the second leader can correct its copy of the marker. */
     @Test
     void aLeaderThatHasHandedOverGivesNothingUp() {
