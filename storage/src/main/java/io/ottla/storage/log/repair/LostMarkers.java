@@ -38,24 +38,29 @@ import java.util.TreeMap;
  *
  * <p>A start after a crash may have missed a commit marker, so that both files take a and b for one transaction. A record
  * of b then proves the end of a, if it has a higher producer epoch. From transaction version 2 on, it always has.
+ *
+ * <p>A start may also have missed the records of a, which the repair has since taken from another replica. The silence of
+ * both files then proves nothing. So a gets a commit marker only if a later batch or the snapshot shows that it has ended.
  */
 final class LostMarkers {
     private final RepairPlan plan;
     private final LeaderEpochCache epochs;
     private final OffsetRange hole;
+    private final RepairedProducers producers;
 
     /** The transactions that are open before the hole and have no known outcome yet, by producer. */
     private final Map<Long, ProducerView> open = new LinkedHashMap<>();
 
-    /** The offsets after the hole at which those transactions end by the index or the snapshot, by producer. */
+    /** The offsets after the hole at which those transactions end, or may end, by producer. */
     private final Map<Long, Long> laterEnds = new HashMap<>();
 
     private final SortedMap<Long, RecordBatch> markers = new TreeMap<>();
 
-    private LostMarkers(RepairPlan plan, LeaderEpochCache epochs, OffsetRange hole) {
+    private LostMarkers(RepairPlan plan, LeaderEpochCache epochs, OffsetRange hole, RepairedProducers producers) {
         this.plan = plan;
         this.epochs = epochs;
         this.hole = hole;
+        this.producers = producers;
     }
 
     /**
@@ -66,7 +71,7 @@ final class LostMarkers {
     static Collection<RecordBatch> in(
             OffsetRange hole, RepairPlan plan, LeaderEpochCache epochs, RepairedProducers producers)
             throws IOException {
-        LostMarkers lost = new LostMarkers(plan, epochs, hole);
+        LostMarkers lost = new LostMarkers(plan, epochs, hole, producers);
         producers.inTransaction().forEach(producer -> lost.open.put(producer.producerId(), producer));
         DamagedSegment old = new DamagedSegment(plan, epochs);
         try {
@@ -97,11 +102,10 @@ final class LostMarkers {
 
     /** No file has the offset of a commit marker, so each takes the hole's first free offset. */
     private void addCommits(ProducerSnapshot atEnd, DamagedSegment old) throws IOException {
-        for (long producerId : open.keySet()) {
-            atEnd.find(producerId)
-                    .map(ProducerSnapshot.Entry::transactionFirstOffset)
-                    .filter(firstOffset -> 0 <= firstOffset && firstOffset < hole.fromOffset())
-                    .ifPresent(firstOffset -> laterEnds.putIfAbsent(producerId, Long.MAX_VALUE));
+        for (ProducerView producer : open.values()) {
+            if (mayStillBeOpen(producer, atEnd)) {
+                laterEnds.putIfAbsent(producer.producerId(), Long.MAX_VALUE);
+            }
         }
         readUpToNextMarkers(old);
         open.keySet().removeAll(laterEnds.keySet());
@@ -114,6 +118,17 @@ final class LostMarkers {
                 add(producer, true, offset);
             }
         }
+    }
+
+    private boolean mayStillBeOpen(ProducerView producer, ProducerSnapshot atEnd) {
+        Optional<ProducerSnapshot.Entry> stored = atEnd.find(producer.producerId());
+        boolean isListedAsOpen = stored.map(ProducerSnapshot.Entry::transactionFirstOffset)
+                .filter(firstOffset -> 0 <= firstOffset && firstOffset < hole.fromOffset())
+                .isPresent();
+        boolean isKnown = stored.filter(entry ->
+                        entry.epoch() > producer.producerEpoch() || entry.lastOffset() >= producer.lastOffset())
+                .isPresent();
+        return isListedAsOpen || (!isKnown && producers.mayHaveMissed(producer, plan));
     }
 
     private void readUpToNextMarkers(DamagedSegment old) throws IOException {
@@ -143,13 +158,17 @@ final class LostMarkers {
     /** A transaction needs no marker if its producer's next marker commits. The hole may have no offset to spare. */
     private void noteLaterBatch(RecordBatch batch) {
         long producerId = batch.producerId();
-        if (batch.isControl()) {
-            if (commits(batch)) {
-                open.remove(producerId);
+        ProducerView producer = open.get(producerId);
+        // A transaction's own marker may have the next epoch.
+        int lastOwnEpoch = producer.producerEpoch() + (batch.isControl() ? 1 : 0);
+        if (batch.isControl() && commits(batch)) {
+            open.remove(producerId);
+        } else if (batch.producerEpoch() > lastOwnEpoch) {
+            if (batch.baseOffset() < laterEnds.getOrDefault(producerId, 0L)) {
+                laterEnds.remove(producerId);
             }
-        } else if (batch.producerEpoch() > open.get(producerId).producerEpoch()
-                && batch.baseOffset() < laterEnds.getOrDefault(producerId, 0L)) {
-            laterEnds.remove(producerId);
+        } else if (producers.mayHaveMissed(producer, plan)) {
+            laterEnds.putIfAbsent(producerId, Long.MAX_VALUE);
         }
     }
 

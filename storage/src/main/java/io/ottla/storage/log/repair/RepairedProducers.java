@@ -79,6 +79,18 @@ final class RepairedProducers {
         return replayed.inTransaction();
     }
 
+    /**
+     * True if the log's index and snapshots may not know this open transaction. A start may have skipped its last batch,
+     * which this repair or that of an earlier segment has brought back.
+     */
+    boolean mayHaveMissed(ProducerView open, RepairPlan plan) {
+        long offset = open.lastOffset();
+        return mayHaveMissedBatches
+                && (offset < plan.range().fromOffset()
+                        ? plan.rebuild().isPresent()
+                        : plan.damage().stream().anyMatch(range -> range.contains(offset)));
+    }
+
     /** The producers after the damaged segment, as the log has stored them. */
     Optional<ProducerSnapshot> storedAfter(RepairPlan plan) throws IOException {
         return snapshots.at(plan.range().toOffset());

@@ -99,6 +99,51 @@ class GivenUpMarkerTest {
         }
     }
 
+    /**
+     * Node 2 is down from {@code stop} on, and later delivers the first record to the repair. After a crash, node 1 starts
+     * without that record, so its index and its snapshot do not show where the transaction began.
+     */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a! stop .! a- .             | true  | 0   | ''
+            a! stop .! a a- .           | true  | 0   | ''
+            a! stop .! .                | true  | ''  | 0
+            a! stop .! a .              | true  | ''  | 0
+            a! stop .! a+ .             | true  | ''  | ''
+            a! stop a-! a a+ .          | true  | 0   | ''
+            a! stop a+! a a- .          | true  | 2   | ''
+            a! stop a+! a! a- .         | true  | ''  | ''
+            a! stop a+! .               | false | ''  | ''
+            a! stop .! a- .             | false | 0   | ''
+            """)
+    void aTransactionThatAStartHasMissedKeepsItsOutcome(String script, boolean crashes, String aborted, String open) {
+        try (ScriptedPartition partition = new ScriptedPartition(1)) {
+            List<Integer> replicas = List.of(1, 2);
+            List<String> words = List.of(script.split(" "));
+            partition.create(replicas);
+            partition.configure("min.insync.replicas", "1");
+            append(partition, words);
+            if (crashes) {
+                partition.cluster.host(1).kill();
+                damage(partition, 1, words);
+                partition.start(1);
+                partition.awaitDamage(1);
+            } else {
+                closeSegment(partition);
+                damage(partition, 1, words);
+                partition.awaitDamage(1);
+                partition.restart(1, () -> {});
+            }
+            partition.start(2);
+            partition.cluster.run(1_000);
+
+            giveUp(partition, replicas);
+
+            assertThat(partition.offsets(1)).contains(0L);
+            assertOutcomes(partition, 1, aborted, open);
+        }
+    }
+
     /** The abort was in the second segment, so the first segment's index cannot tell that the transaction has committed. */
     @Test
     void aTransactionThatEndedInALostSegmentIsNotTakenForCommitted() {
@@ -132,6 +177,11 @@ class GivenUpMarkerTest {
             BatchBuilder record = new BatchBuilder().append(partition.nowMs(), new byte[] {1}, new byte[] {1});
             if (word.equals("roll")) {
                 partition.onLeader(log -> log.roll(partition.nowMs()));
+            } else if (word.equals("stop")) {
+                partition.cluster.run(1_000);
+                partition.node(2).stop();
+                partition.await(
+                        "node 2 has stopped", () -> partition.cluster.running(2).isEmpty());
             } else if (word.startsWith(".")) {
                 partition.append(record);
             } else if (word.contains("+") || word.contains("-")) {
@@ -156,8 +206,10 @@ class GivenUpMarkerTest {
         partition.cluster.log().expectFindings();
         Path segment = partition.segments(node).getFirst();
         List<RecordBatch> batches = partition.files(node).batches(segment);
-        int[] lost = IntStream.range(0, words.size())
-                .filter(offset -> words.get(offset).endsWith("!"))
+        List<String> ofBatches =
+                words.stream().filter(word -> !word.equals("stop")).toList();
+        int[] lost = IntStream.range(0, ofBatches.size())
+                .filter(offset -> ofBatches.get(offset).endsWith("!"))
                 .toArray();
         for (int offset : lost) {
             for (int inBatch : List.of(22, 50, 65)) {
