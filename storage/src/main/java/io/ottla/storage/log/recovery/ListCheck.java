@@ -1,6 +1,7 @@
 package io.ottla.storage.log.recovery;
 
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.epoch.LeaderEpochCache;
 import io.ottla.storage.log.LogTrust;
 import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.OffsetRange;
@@ -14,6 +15,7 @@ import io.ottla.storage.segment.FilePool;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentEnd;
 import io.ottla.storage.segment.SegmentFileName;
+import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,6 +85,41 @@ final class ListCheck {
         store();
         noteMissing(startOffset, firstBaseOffset);
         return OptionalLong.of(startOffset);
+    }
+
+    /**
+     * Finds an old file that a copy has put in the place of a listed segment, and that would pass for a segment without its
+     * end. Its leader epochs are lower than that of the batch before it. The log would take its batches for those of the
+     * higher epoch, so no leader would have them truncated.
+     *
+     * <p>Epochs also fall in a log from another cluster, and by a flipped bit. So the stored epochs must contradict both
+     * the first and the last batch, and the segment must be too short.
+     */
+    boolean isFromBeforeTruncation(LogSegment segment, LogSegment earlier, LeaderEpochCache stored) throws IOException {
+        long baseOffset = segment.baseOffset();
+        Entry entry = listed.get(baseOffset);
+        int storedEpoch = stored.epochForOffset(baseOffset).orElse(0);
+        if (!list.isComplete() || entry == null || storedEpoch == 0) {
+            return false;
+        }
+        boolean isLast = entry.equals(Entry.GROWING) && baseOffset == listed.lastKey();
+        if (!isLast && segment.sizeBytes() >= entry.sizeBytes()) {
+            return false;
+        }
+        int firstEpoch = epochOf(segment.headerAt(baseOffset));
+        if (firstEpoch < 0 || firstEpoch >= storedEpoch) {
+            return false;
+        }
+        Optional<RecordBatch> last = segment.headerBefore(Long.MAX_VALUE);
+        long storedEndOffset = Math.max(request.recoveryPoint(), expected.highWatermark());
+        return last.filter(batch -> !isLast || batch.nextOffset() < storedEndOffset)
+                        .isPresent()
+                && Math.max(firstEpoch, epochOf(last))
+                        < Math.min(storedEpoch, epochOf(earlier.headerBefore(baseOffset)));
+    }
+
+    private static int epochOf(Optional<RecordBatch> batch) {
+        return batch.map(RecordBatch::partitionLeaderEpoch).orElse(RecordBatch.NO_LEADER_EPOCH);
     }
 
     /** Adds the segments that an incomplete list lacks. */

@@ -120,6 +120,7 @@ public final class LogRecovery {
 
     private RecoveredLog run() throws IOException {
         try {
+            epochs.readFile();
             openSegments();
             deleteBeforeStart();
             producers.deleteStraySnapshots(segments);
@@ -130,7 +131,6 @@ public final class LogRecovery {
             if (request.cleanShutdown() && segments.count() > 0) {
                 readEndOffset = inspection.findEnd(segments.active());
             }
-            epochs.readFile();
             signs.checkStart(segments, epochs.epochs().entries());
             listCheck.addUnlisted(segments);
             recoverSegments();
@@ -190,6 +190,12 @@ public final class LogRecovery {
                 segment.close();
                 cut.setAside(baseOffset, "compaction has merged into the segment before it");
                 delete(segment);
+            } else if (segments.count() > 0
+                    && listCheck.isFromBeforeTruncation(segment, segments.active(), epochs.epochs())) {
+                segment.close();
+                cut.setAside(baseOffset, "is from before a truncation of the log");
+                delete(segment);
+                disk.forceDirectory(request.folder());
             } else {
                 segments.add(segment);
             }
