@@ -17,6 +17,7 @@ import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +35,9 @@ class PlanRulesTest {
                 .getFirst()
                 .config()
                 .orElseThrow();
-        var topics = Map.of("t", new Found.Topic(2, new TreeSet<>(Set.of(2)), own, DEFAULTS));
+        Map<String, String> inherited = new TreeMap<>(DEFAULTS);
+        inherited.keySet().removeAll(own.keySet());
+        var topics = Map.of("t", new Found.Topic(2, new TreeSet<>(Set.of(2)), own, inherited));
         return Plan.toMatch(
                 read(topic("t", spec)), new Found(topics, toldDefaults, Map.of(), List.of(), Map.of(), Map.of()));
     }
@@ -51,7 +54,7 @@ class PlanRulesTest {
             retention.ms: 101                       | partitions: 2                              | 0 | 0
             ''                                      | config: {cleanup.policy: compact}          | 1 | 1
             cleanup.policy: compact                 | config: {}                                 | 1 | 1
-            cleanup.policy: [compact, delete]       | config: {cleanup.policy: "delete,compact"} | 1 | 0
+            cleanup.policy: [compact, delete]       | config: {cleanup.policy: "delete,compact"} | 0 | 0
             min.cleanable.dirty.ratio: 0.5          | config: {min.cleanable.dirty.ratio: 0.50}  | 0 | 0
             remote.storage.enable: true             | config: {}                                 | 1 | 1
             ''                                      | config: {remote.storage.enable: true}      | 1 | 0

@@ -128,7 +128,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest,
         List<ConfigDescription> configs = descriptions.ofTopic(
                 image.configs().ofTopic(topic.name()),
                 Objects.requireNonNullElse(asked.configurationKeys(), List.of()));
-        return AutoMinInSync.raisesAll(image, topic) ? ConfigDescriptions.withRaisedMinInSync(configs) : configs;
+        return AutoMinInSync.raisesDefault(image, topic) ? ConfigDescriptions.withRaisedMinInSync(configs) : configs;
     }
 
     private DescribeConfigsResult describe(
