@@ -102,7 +102,7 @@ public final class ReadCommand {
             printer.warn("--since is in the future, at "
                     + Times.shown(selection.times().from(), ZoneId.systemDefault()));
         }
-        SecurityProbe.startWithoutWaiting(given);
+        SecurityProbe probe = SecurityProbe.startWithoutWaiting(given);
         boolean isCommitted = !options.has("--uncommitted");
         Map<String, Object> settings = ClientSettings.ofConsumer(given);
         settings.put("isolation.level", isCommitted ? "read_committed" : "read_uncommitted");
@@ -112,6 +112,7 @@ public final class ReadCommand {
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings);
                 Cluster cluster = Cluster.beside(settings)) {
             isAtEnd = reading.readToEnds(consumer, partitions -> {
+                probe.dismiss();
                 ids.putAll(cluster.ids(selection.topics()));
                 return isCommitted ? cluster.highWatermarks(partitions) : Map.of();
             });
