@@ -19,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -158,6 +159,26 @@ class ListingTest {
 
             assertThat(new GroupListing(calls, ClientClock.REAL).find(List.of()))
                     .hasSize(2);
+        }
+    }
+
+    @Test
+    void namedGroupsCostTheirCoordinatorOneListOfAllGroups() throws Exception {
+        var address = new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), broker.endpoints().getFirst().port());
+        List<ApiKey> asked = new ArrayList<>();
+        try (var connection = BrokerConnection.plain(address, 30_000)) {
+            BrokerCalls calls = (id, call) -> {
+                asked.add(call.api());
+                return connection.send(id, call);
+            };
+            for (List<String> names : List.of(List.of("workers"), List.of("workers", "@@readers"))) {
+                asked.clear();
+
+                assertThat(new GroupListing(calls, ClientClock.REAL).describe(names))
+                        .hasSameSizeAs(names);
+                assertThat(asked).containsOnlyOnce(ApiKey.LIST_GROUPS);
+            }
         }
     }
 

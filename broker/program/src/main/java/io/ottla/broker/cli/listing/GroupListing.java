@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -79,11 +80,16 @@ public final class GroupListing {
 
     /** Asks only the coordinators of these groups, so other brokers may be away. */
     private Collection<Found> named(List<String> ids) throws IOException {
+        Map<Integer, Map<String, Found>> byCoordinator = new HashMap<>();
         List<Found> groups = new ArrayList<>();
         for (String id : new TreeSet<>(ids)) {
-            groups.add(listedBy(valueOf(Groups.coordinatorOf(brokers, id), id))
-                    .filter(found -> found.group().id().equals(id))
-                    .findFirst()
+            int coordinator = valueOf(Groups.coordinatorOf(brokers, id), id);
+            if (!byCoordinator.containsKey(coordinator)) {
+                Map<String, Found> listed = new HashMap<>();
+                listedBy(coordinator).forEach(found -> listed.put(found.group().id(), found));
+                byCoordinator.put(coordinator, listed);
+            }
+            groups.add(Optional.ofNullable(byCoordinator.get(coordinator).get(id))
                     .orElseThrow(() -> new LastingException(
                             "there is no group '" + id + "'; 'ottla groups list' shows the groups")));
         }
