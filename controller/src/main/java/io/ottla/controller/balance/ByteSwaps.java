@@ -6,25 +6,18 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Exchanges large replicas for small ones, in one pass over the brokers. A replica that is passed over for a taker is not
- * offered to it again, so the pass does not look at all replicas for each swap. While this is in use, the drafts change
- * only by its methods.
+ * offered to it again, so the pass does not look at all replicas for each swap.
  */
 final class ByteSwaps {
     private static final long GAIN_BYTES_MIN = 100_000_000;
 
-    private static final Comparator<PartitionDraft> SMALLEST_FIRST =
-            Comparator.comparingLong(PartitionDraft::bytes).thenComparing(PartitionDraft::name);
-
-    private final Map<BrokerDraft, NavigableSet<PartitionDraft>> held = new HashMap<>();
-    /** Views of {@link #held}, which each search narrows from its end. */
+    /** Views of {@link BrokerDraft#smallestFirst}, which each search narrows from its end. */
     private final Map<Way, NavigableSet<PartitionDraft>> offered = new HashMap<>();
 
     private record Way(BrokerDraft giver, BrokerDraft taker) {
@@ -46,15 +39,15 @@ final class ByteSwaps {
         ToLongFunction<PartitionDraft> gapAfter =
                 each -> Math.abs(gap - 2 * (each.bytes() - small.get().bytes()));
         // These are few, since each has over half of a gap that is a good part of the giver's bytes.
-        Stream<PartitionDraft> larger = heldBy(from).reversed().stream()
+        Stream<PartitionDraft> larger = from.smallestFirst().reversed().stream()
                 .takeWhile(each -> each.bytes() > idealBytes)
                 .filter(there::isOpenTo);
         Optional<PartitionDraft> large = Stream.concat(largest(there, idealBytes).stream(), larger)
                 .filter(each -> gapAfter.applyAsLong(each) <= gap - GAIN_BYTES_MIN)
                 .min(Comparator.comparingLong(gapAfter));
         large.ifPresent(partition -> {
-            move(partition, there);
-            move(small.get(), back);
+            partition.move(from, to);
+            small.get().move(/* from= */ to, /* to= */ from);
         });
         return large.isPresent();
     }
@@ -86,19 +79,7 @@ final class ByteSwaps {
         return offered.computeIfAbsent(
                 way,
                 unused -> way.giver().mayGiveToRackOf(way.taker())
-                        ? heldBy(way.giver())
+                        ? way.giver().smallestFirst()
                         : Collections.emptyNavigableSet());
-    }
-
-    private NavigableSet<PartitionDraft> heldBy(BrokerDraft broker) {
-        return held.computeIfAbsent(
-                broker,
-                unused -> broker.partitions().collect(Collectors.toCollection(() -> new TreeSet<>(SMALLEST_FIRST))));
-    }
-
-    private void move(PartitionDraft partition, Way way) {
-        heldBy(way.giver()).remove(partition);
-        heldBy(way.taker()).add(partition);
-        partition.move(way.giver(), way.taker());
     }
 }
