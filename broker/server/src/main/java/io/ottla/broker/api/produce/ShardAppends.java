@@ -61,7 +61,7 @@ record ShardAppends(PartitionTable table, TransactionGuards guards, RetryOrder o
         }
         ByteBuffer bytes = ((Admission.Admitted) admission).batch().bytes();
         ProducerRoom room = partition.log().producers().room();
-        room.chargeTo(client);
+        room.chargeTo(client, turn.nowMs());
         try {
             appendAdmitted(batch, bytes, acks, turn, to);
         } finally {
