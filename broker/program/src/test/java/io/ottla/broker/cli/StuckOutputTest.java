@@ -85,7 +85,7 @@ class StuckOutputTest {
         for (Thread reader : readers) {
             reader.join(TimeUnit.MINUTES.toMillis(1));
         }
-        assertThat(output).contains("Ottla stopped\n", hasFiles ? "" : "\"name\":\"late-0\"");
+        assertThat(output).contains("Ottla stopped\n", hasFiles ? "" : "\"topic\":\"late-0\"");
     }
 
     /** Each new topic gives lines in the log and in the audit log. */
@@ -117,7 +117,7 @@ class StuckOutputTest {
 
     private static void readAll(Process node, StringBuffer output) {
         try {
-            output.append(new String(node.getInputStream().readAllBytes(), UTF_8));
+            output.append(new String(node.getInputStream().readAllBytes(), UTF_8).replace("\0", ""));
         } catch (IOException e) {
             output.append(e);
         }
