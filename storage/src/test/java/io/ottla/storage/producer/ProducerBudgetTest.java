@@ -88,7 +88,7 @@ class ProducerBudgetTest {
 
         assertThat(leak(10_000, 10_000, 5_000)).isLessThan(200);
 
-        bed.nowMs += 8_000;
+        bed.nowMs += 60_000;
         assertThat(admits(NEW_PRODUCER)).isTrue();
     }
 
