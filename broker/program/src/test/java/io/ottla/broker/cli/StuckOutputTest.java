@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -76,7 +77,7 @@ class StuckOutputTest {
         }
 
         List<Thread> readers = new ArrayList<>();
-        StringBuffer output = new StringBuffer();
+        List<String> output = new CopyOnWriteArrayList<>();
         for (Process node : nodes) {
             // Process.destroy would close the pipes.
             node.toHandle().destroy();
@@ -85,7 +86,7 @@ class StuckOutputTest {
         for (Thread reader : readers) {
             reader.join(TimeUnit.MINUTES.toMillis(1));
         }
-        assertThat(output).contains("Ottla stopped\n", hasFiles ? "" : "\"topic\":\"late-0\"");
+        assertThat(String.join("", output)).contains("Ottla stopped\n", hasFiles ? "" : "\"topic\":\"late-0\"");
     }
 
     /** Each new topic gives lines in the log and in the audit log. */
@@ -115,11 +116,11 @@ class StuckOutputTest {
         producer.send(new ProducerRecord<>("orders", partition, "", "")).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 
-    private static void readAll(Process node, StringBuffer output) {
+    private static void readAll(Process node, List<String> output) {
         try {
-            output.append(new String(node.getInputStream().readAllBytes(), UTF_8).replace("\0", ""));
+            output.add(new String(node.getInputStream().readAllBytes(), UTF_8).replace("\0", ""));
         } catch (IOException e) {
-            output.append(e);
+            output.add(e.toString());
         }
     }
 
