@@ -164,6 +164,7 @@ final class ConnectionMemory {
             this.keeper = keeper;
         }
 
+        @SuppressWarnings("EnumOrdinal") // A map would add a tenth to the heap of a connection.
         void set(Part part, long nowBytes) {
             add(nowBytes - parts.getAndSet(part.ordinal(), nowBytes));
         }
