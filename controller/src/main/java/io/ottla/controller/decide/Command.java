@@ -19,6 +19,11 @@ public interface Command<R> {
         return false;
     }
 
+    /** True if the reply waits for the elections for which the decision has asked leaders to hand over. */
+    default boolean awaitsHandOvers() {
+        return false;
+    }
+
     /** The client that is charged for the metadata that this command adds; empty for a node's own commands. */
     default Optional<Sender.Source> sentBy() {
         return Optional.empty();

@@ -90,6 +90,11 @@ public final class PolicedController implements Controller {
         }
 
         @Override
+        public boolean awaitsHandOvers() {
+            return command.awaitsHandOvers();
+        }
+
+        @Override
         public Optional<Sender.Source> sentBy() {
             return command.sentBy();
         }

@@ -25,6 +25,7 @@ import io.ottla.wire.message.ListOffsetsRequest;
 import io.ottla.wire.message.ListOffsetsResponse;
 import io.ottla.wire.message.ListTransactionsRequest;
 import io.ottla.wire.message.ListTransactionsResponse;
+import io.ottla.wire.message.LogReportsRequest;
 import io.ottla.wire.message.OffsetFetchRequest;
 import io.ottla.wire.message.OffsetFetchResponse;
 import io.ottla.wire.message.ProduceRequest;
@@ -175,6 +176,10 @@ public final class PrivateTags {
     @CarriedBy({ListTransactionsRequest.class, ListTransactionsResponse.class})
     public static final int ORPHANS = 15_000;
 
+    /** Says that the followers of a leader that hands over still copy. */
+    @CarriedBy(LogReportsRequest.ReportedLog.class)
+    public static final int CATCHING_UP = 15_000;
+
     /** Asks how many members a group has lost at its committed offsets. */
     @CarriedBy({
         OffsetFetchRequest.OffsetFetchRequestGroup.class,
@@ -210,6 +215,10 @@ public final class PrivateTags {
     /** Tells how far the logs of a partition's absent replicas may reach. */
     @CarriedBy({AlterPartitionRequest.PartitionData.class, PartitionRecord.class, PartitionChangeRecord.class})
     public static final int ABSENT_LOGS = 15_000;
+
+    /** Asks a partition's leader to pause its appends before an election. */
+    @CarriedBy({PartitionRecord.class, PartitionChangeRecord.class})
+    public static final int HAND_OVER = 15_001;
 
     /** Names the rack of a controller that is not also a broker. */
     @CarriedBy({

@@ -72,6 +72,11 @@ public record ElectLeaders(Kind kind, Optional<List<Wanted>> wanted) implements 
         return isEarly ? new Decision.Rejected<>(REPORTS_DUE) : Decision.of(updates.records(), outcomes);
     }
 
+    @Override
+    public boolean awaitsHandOvers() {
+        return true;
+    }
+
     private Outcome elect(Wanted one, TopicImage topic, Ballots ballots) {
         List<Result> results = new ArrayList<>();
         for (int partition : one.partitions()) {

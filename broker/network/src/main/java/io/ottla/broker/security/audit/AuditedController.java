@@ -48,6 +48,11 @@ public record AuditedController(ActiveController controller, Actor actor) implem
         }
 
         @Override
+        public boolean awaitsHandOvers() {
+            return command.awaitsHandOvers();
+        }
+
+        @Override
         public Optional<Sender.Source> sentBy() {
             return command.sentBy().or(actor::client);
         }

@@ -9,6 +9,8 @@ import io.ottla.controller.decide.partition.ReportLogs;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.log.LogTrust;
 import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.PrivateTags;
+import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.message.LogReportsRequest;
 import io.ottla.wire.message.LogReportsResponse;
 import java.util.List;
@@ -45,6 +47,10 @@ public final class LogReportMessages {
                 .partitionEpoch(report.partitionEpoch())
                 .trust((byte) TRUST_CODES.indexOf(log.trust()))
                 .damaged(log.isDamaged())
+                .unknownTaggedFields(
+                        report.isCatchingUp()
+                                ? List.of(new RawTaggedField(PrivateTags.CATCHING_UP, new byte[0]))
+                                : List.of())
                 .logEndOffset(log.logEndOffset())
                 .highWatermark(log.highWatermark())
                 .epochs(log.epochs().stream()
@@ -71,6 +77,7 @@ public final class LogReportMessages {
         return new LogReport(
                 new PartitionId(entry.topicId(), entry.partitionIndex()),
                 entry.partitionEpoch(),
-                new LogSummary(brokerId, trust, entry.damaged(), entry.logEndOffset(), entry.highWatermark(), epochs));
+                new LogSummary(brokerId, trust, entry.damaged(), entry.logEndOffset(), entry.highWatermark(), epochs),
+                entry.unknownTaggedFields().stream().anyMatch(field -> field.tag() == PrivateTags.CATCHING_UP));
     }
 }

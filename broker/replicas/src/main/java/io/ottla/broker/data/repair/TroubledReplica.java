@@ -199,7 +199,8 @@ final class TroubledReplica {
             case REBUILD -> job.attempt(((RepairState.Rebuilding) machine.repair()).lackedOffset(), this::attemptEnded);
             case HOLD -> follower.hold(partition, () -> machine.done(began));
             case RELEASE -> follower.release(partition, turn);
-            case STEP_ASIDE -> stepAside(now);
+            case STEP_ASIDE ->
+                table.handOvers().begin(partition, now.partition().partitionEpoch(), turn, () -> stepAside(now));
             case TRUNCATE -> truncate(((RepairState.Truncating) machine.repair()).offset(), began);
             case COME_BACK -> service.asideReports().comeBack(partition.id(), partition.name());
         }

@@ -156,10 +156,14 @@ record Operator(SimulatedCluster cluster) {
 
     /** Gives a partition these replicas. The first is the preferred leader, and is elected if it is in sync. */
     void reassign(PartitionId id, List<Integer> replicas) {
+        moveTo(id, replicas);
+        elect(ElectLeaders.Kind.PREFERRED, id);
+    }
+
+    void moveTo(PartitionId id, List<Integer> replicas) {
         submit(new AlterPartitionReassignments(
                 List.of(new AlterPartitionReassignments.Target(id.topic(), id.partition(), Optional.of(replicas))),
                 true));
-        elect(ElectLeaders.Kind.PREFERRED, id);
     }
 
     void cancelMove(PartitionId id) {
