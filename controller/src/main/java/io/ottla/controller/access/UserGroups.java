@@ -105,8 +105,16 @@ public final class UserGroups {
 
     /** Tells if a principal, such as {@code Group:payments}, is one of these groups. */
     boolean include(String principal) {
-        return principal.startsWith(PREFIX)
-                && Collections.binarySearch(names, principal.substring(PREFIX.length())) >= 0;
+        if (!principal.startsWith(PREFIX)) {
+            return false;
+        }
+        String name = principal.substring(PREFIX.length());
+        return Collections.binarySearch(names, name) >= 0 || Collections.binarySearch(names, "/" + name) >= 0;
+    }
+
+    /** Keycloak names a group by its path, such as {@code /payments}. A principal may leave the first slash out. */
+    private static List<String> principalsOf(String name) {
+        return name.startsWith("/") ? List.of(PREFIX + name, PREFIX + name.substring(1)) : List.of(PREFIX + name);
     }
 
     /**
@@ -124,7 +132,7 @@ public final class UserGroups {
             last = new Named(
                     inAcls,
                     names.stream()
-                            .map(name -> PREFIX + name)
+                            .flatMap(name -> principalsOf(name).stream())
                             .filter(inAcls::containsKey)
                             .toList());
             named = last;
