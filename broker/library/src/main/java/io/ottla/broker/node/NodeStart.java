@@ -319,7 +319,10 @@ public final class NodeStart {
                         .orElseThrow()
                         .logins(broker.network())
                         .map(logins -> new ConsoleEndpoint.Logins(
-                                logins, () -> controller.image().security(), settings.consoleSignOn())),
+                                logins,
+                                () -> controller.image().security(),
+                                settings.consoleSignOn(),
+                                settings.consoleSource().tokenRules())),
                 new OwnFacts(
                         node.metrics(),
                         broker.findings(),
