@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 /** The application's own clients log in, in this project's version of Kafka's library. */
 @Timeout(120)
 @OttlaTest(
+        topics = "orders:3",
         properties = {
             "listeners=SASL_PLAINTEXT://localhost:0",
             "security.inter.broker.protocol=SASL_PLAINTEXT",
@@ -67,8 +68,7 @@ class SaslTest {
 
     private void logIn(String mechanism, String login) throws Exception {
         try (Admin admin = client(mechanism, login)) {
-            assertEquals(
-                    1, admin.describeCluster().nodes().get(30, TimeUnit.SECONDS).size());
+            assertEquals(Set.of("orders"), admin.listTopics().names().get(30, TimeUnit.SECONDS));
         }
     }
 
