@@ -142,11 +142,16 @@ public final class HandOvers {
         }
     }
 
-    /** The high watermark stands still while too few replicas are in sync. Their logs then count. */
-    private static boolean hasCaughtUp(Partition partition, Pause pause) {
+    /**
+     * The high watermark stands still while too few replicas are in sync, or while the leader's disk is sick. The
+     * followers' logs then count, so that the wait does not prolong the fault.
+     */
+    private boolean hasCaughtUp(Partition partition, Pause pause) {
         long endOffset = Math.min(pause.endOffset, partition.log().stagedEndOffset());
-        return partition.highWatermark() >= endOffset
-                || (!partition.isInSyncEnough() && copied(partition) >= endOffset);
+        boolean isStuck = !partition.isInSyncEnough()
+                || table.writes().paces().isTooSlow(partition)
+                || table.isFlushPostponed(partition);
+        return partition.highWatermark() >= endOffset || (isStuck && copied(partition) >= endOffset);
     }
 
     private static long copied(Partition partition) {
