@@ -257,8 +257,18 @@ public final class PartitionUpdates {
     /** @param doubted replicas that may have lost records, and so leave the eligible leader replicas */
     public Optional<PartitionChangeRecord> alter(
             TopicImage topic, int partitionId, PartitionChange.Target target, ReplicaList doubted) {
-        LeaderChoice choice =
-                choice(electionOf(topic), mayLead(topic.partition(partitionId)), topic.partition(partitionId), target);
+        return alter(topic, partitionId, target, doubted, _ -> true);
+    }
+
+    /** @param isAllowed limits the choice of the leader */
+    public Optional<PartitionChangeRecord> alter(
+            TopicImage topic,
+            int partitionId,
+            PartitionChange.Target target,
+            ReplicaList doubted,
+            IntPredicate isAllowed) {
+        IntPredicate active = isAllowed.and(mayLead(topic.partition(partitionId)));
+        LeaderChoice choice = choice(electionOf(topic), active, topic.partition(partitionId), target);
         return add(topic, partitionId, target, doubted, choice);
     }
 

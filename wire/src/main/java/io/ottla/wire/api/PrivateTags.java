@@ -67,6 +67,10 @@ public final class PrivateTags {
     @CarriedBy(AssignReplicasToDirsRequest.PartitionData.class)
     public static final int ASIDE_EPOCH = 15_000;
 
+    /** Names the replicas for which a leader steps aside. */
+    @CarriedBy(AssignReplicasToDirsRequest.PartitionData.class)
+    public static final int SUCCESSORS = 15_001;
+
     /** Names the brokers that the sender cannot reach. */
     @CarriedBy(BrokerHeartbeatRequest.class)
     public static final int UNREACHED = 15_002;
@@ -94,6 +98,10 @@ public final class PrivateTags {
     /** Tells another broker that the sender's disk hangs. */
     @CarriedBy(DescribeClusterRequest.class)
     public static final int HANG_NOTICE = 15_001;
+
+    /** Responds to a {@link #HANG_NOTICE} that the receiver's disks may hang too. */
+    @CarriedBy(DescribeClusterResponse.class)
+    public static final int DISKS_IN_DOUBT = 15_001;
 
     /** Asks a broker about mirrors. */
     @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
@@ -167,6 +175,10 @@ public final class PrivateTags {
     /** Tells a follower when records with old timestamps have arrived. */
     @CarriedBy(FetchResponse.PartitionData.class)
     public static final int ARRIVALS = 15_004;
+
+    /** Tells a leader how well its follower could lead. */
+    @CarriedBy(FetchResponse.PartitionData.class)
+    public static final int FITNESS = 15_005;
 
     /** Leaves out the groups that Kafka would have deleted by now, since their offsets have been idle for so long. */
     @CarriedBy(ListGroupsRequest.class)

@@ -3,6 +3,7 @@ package io.ottla.broker.data.partition;
 import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.disk.Disk;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -91,6 +92,11 @@ public final class FolderPaces {
     /** Only a leader learns how fast other brokers write. Its finding holds for all replicas in the folder. */
     private boolean isOutpaced(Partition partition, DiskUse use) {
         return holds(partition, use, DiskPace::isCrawling) && disks.isOutpaced(FolderUse.of(partition, use));
+    }
+
+    /** True if the partition's disk has just passed a {@link DiskProbe}, in half the time that counts as very slow. */
+    boolean hasProvedQuick(Partition partition, Disk disk) {
+        return disks != null && disks.probeOf(dirOf(partition)).writesWithin(DiskUse.SYNC.verySlowMs / 2, disk);
     }
 
     /** True if the replica should leave the work to others. */

@@ -2,6 +2,7 @@ package io.ottla.broker.api.fetch;
 
 import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.fetchsession.PartitionAlarm;
+import io.ottla.broker.data.partition.Fitness;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionReader;
 import io.ottla.broker.shard.Gather;
@@ -61,7 +62,13 @@ final class FetchPart implements PartitionReader {
                 && partition.leadership().replicated()) {
             partition.log().coldReads().noteSent(shard.readerId(), startOffset, turn.steadyMs());
         }
-        round.part().answer(place, fetched);
+        round.part()
+                .answer(
+                        place,
+                        isLeaderOf(partition)
+                                ? fetched.with(Fitness.ofFollower(
+                                        partition, round.loads().table(), turn.nowMs()))
+                                : fetched);
     }
 
     @Override

@@ -52,6 +52,7 @@ record Operator(SimulatedCluster cluster) {
     <R> void submit(Command<R> command) {
         activeController().ifPresent(node -> {
             cluster.log().trace("node " + node.id + " gets " + command);
+            cluster.elections().noteFault();
             node.threads().controller().orElseThrow().submit(command, new CommandReply<>() {
                 @Override
                 public void done(R result) {
