@@ -25,7 +25,6 @@ import io.ottla.wire.message.ListOffsetsRequest;
 import io.ottla.wire.message.ListOffsetsResponse;
 import io.ottla.wire.message.ListTransactionsRequest;
 import io.ottla.wire.message.ListTransactionsResponse;
-import io.ottla.wire.message.LogReportsRequest;
 import io.ottla.wire.message.OffsetFetchRequest;
 import io.ottla.wire.message.OffsetFetchResponse;
 import io.ottla.wire.message.ProduceRequest;
@@ -187,10 +186,6 @@ public final class PrivateTags {
     /** Asks the coordinators if they know a transaction that is open in a partition. */
     @CarriedBy({ListTransactionsRequest.class, ListTransactionsResponse.class})
     public static final int ORPHANS = 15_000;
-
-    /** Says that the followers of a leader that hands over still copy. */
-    @CarriedBy(LogReportsRequest.ReportedLog.class)
-    public static final int CATCHING_UP = 15_000;
 
     /** Asks how many members a group has lost at its committed offsets. */
     @CarriedBy({
