@@ -27,6 +27,7 @@ public final class ColdReadGate {
     private final PartitionTable table;
     private final DiskWork readers;
     private final TimedReads timed;
+    private final SliceChecks checks;
     private Skips skips = (partition, damage, offset) -> false;
     private boolean open;
 
@@ -39,6 +40,11 @@ public final class ColdReadGate {
         this.table = table;
         this.readers = readers;
         this.timed = new TimedReads(table, readers);
+        this.checks = new SliceChecks(table, readers);
+    }
+
+    public SliceChecks checks() {
+        return checks;
     }
 
     /**
@@ -218,6 +224,7 @@ public final class ColdReadGate {
     void open() {
         open = true;
         timed.stop();
+        checks.stop();
     }
 
     /** Resumes a reader on the shard after its records were read from disk. */
