@@ -68,6 +68,13 @@ final class ShardRepairs implements PartitionWatcher, StuckFollowers {
     }
 
     @Override
+    public void beganRebuild(Partition partition, ShardTurn turn) {
+        if (table.online(partition.name()) == partition) {
+            watch(partition, turn);
+        }
+    }
+
+    @Override
     public void damagedTail(Partition partition, long offset, ShardTurn turn) {
         watch(partition, turn)
                 .machine()
