@@ -21,7 +21,9 @@ def with_confluent_kafka(bootstrap: str, topic: str) -> None:
 def with_kafka_python(bootstrap: str, topic: str) -> None:
     from kafka import KafkaConsumer
 
-    for record in KafkaConsumer(topic, bootstrap_servers=bootstrap, auto_offset_reset="earliest"):
+    # By default, it gives up if its first request takes two seconds, as it may while all clients start.
+    consumer = KafkaConsumer(topic, bootstrap_servers=bootstrap, auto_offset_reset="earliest", api_version_auto_timeout_ms=30_000)
+    for record in consumer:
         print(record.offset, flush=True)
 
 
