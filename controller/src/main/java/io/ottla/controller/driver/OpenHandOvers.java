@@ -106,6 +106,7 @@ final class OpenHandOvers {
         for (Iterator<PendingCommand<?>> all = waiting.keySet().iterator(); all.hasNext(); ) {
             PendingCommand<?> pending = all.next();
             if (waiting.get(pending).stream().noneMatch(id -> isOpen(id.in(topics)))) {
+                pending.handedOver(topics);
                 ended.add(pending);
                 all.remove();
             }
@@ -119,6 +120,8 @@ final class OpenHandOvers {
 
     /** Takes all waiting commands. */
     List<PendingCommand<?>> takeAll() {
-        return takeEnded(TopicsImage.EMPTY);
+        List<PendingCommand<?>> all = List.copyOf(waiting.keySet());
+        waiting.clear();
+        return all;
     }
 }

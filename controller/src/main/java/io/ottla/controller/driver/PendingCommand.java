@@ -98,6 +98,13 @@ final class PendingCommand<R> {
         return asked;
     }
 
+    /** Called when the {@link #awaitedHandOvers} have ended. */
+    void handedOver(TopicsImage topics) {
+        if (decision instanceof Decision.Accepted<R> accepted) {
+            decision = Decision.reply(command.afterHandOvers(accepted.reply(), topics));
+        }
+    }
+
     /** Turns the decision into a refusal, because it cannot be carried out. {@link #release} sends the refusal. */
     void overrule(ApiError error) {
         decision = new Decision.Rejected<>(error);

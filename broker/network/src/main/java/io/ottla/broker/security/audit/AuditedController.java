@@ -7,6 +7,7 @@ import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
+import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.budget.Sender;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
@@ -50,6 +51,11 @@ public record AuditedController(ActiveController controller, Actor actor) implem
         @Override
         public boolean awaitsHandOvers() {
             return command.awaitsHandOvers();
+        }
+
+        @Override
+        public R afterHandOvers(R planned, TopicsImage topics) {
+            return command.afterHandOvers(planned, topics);
         }
 
         @Override

@@ -26,6 +26,8 @@ class HinderedHandOverTest {
     /** The partition's leader at the time of each reply. */
     private final List<Integer> leadersAtReply = new ArrayList<>();
 
+    private final List<ErrorCode> replies = new ArrayList<>();
+
     private void start(ClusterPlan.Trait trait) {
         partition = new ScriptedPartition(1, trait, _ -> "");
         cluster = partition.cluster;
@@ -45,6 +47,31 @@ class HinderedHandOverTest {
         elect();
         cluster.runUntil("the reply comes", 200, () -> !leadersAtReply.isEmpty());
         assertThat(leadersAtReply).containsExactly(2);
+        assertThat(replies).containsExactly(ErrorCode.NONE);
+    }
+
+    @Test
+    void theReplyTellsThatThePreferredLeaderHasLeftMeanwhile() {
+        start(ClusterPlan.Trait.SEVERAL_FOLDERS);
+        askWithoutAnswer();
+        cluster.network().separate(List.of(1), List.of(-1, -2, -3));
+
+        partition.node(2).stop();
+
+        partition.await("the reply comes", () -> !replies.isEmpty());
+        assertThat(leadersAtReply).doesNotContain(2);
+        assertThat(replies).containsExactly(ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE);
+    }
+
+    @Test
+    void theReplyTellsThatTheTopicWasDeletedMeanwhile() {
+        start(ClusterPlan.Trait.SEVERAL_FOLDERS);
+        askWithoutAnswer();
+
+        cluster.operator().deleteTopic(KeyedWriter.TOPIC);
+
+        partition.await("the reply comes", () -> !replies.isEmpty());
+        assertThat(replies).containsExactly(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
     @Test
@@ -114,11 +141,13 @@ class HinderedHandOverTest {
         controller.submit(new ElectLeaders(ElectLeaders.Kind.PREFERRED, Optional.empty()), new CommandReply<>() {
             @Override
             public void done(List<ElectLeaders.Outcome> outcomes) {
-                leadersAtReply.add(controller
-                        .image()
-                        .topics()
-                        .partition(KeyedWriter.TOPIC, 0)
-                        .leader());
+                Optional.ofNullable(controller.image().topics().partition(KeyedWriter.TOPIC, 0))
+                        .ifPresent(state -> leadersAtReply.add(state.leader()));
+                outcomes.stream()
+                        .filter(outcome -> outcome.topic().equals(KeyedWriter.TOPIC))
+                        .flatMap(outcome -> outcome.partitions().stream())
+                        .forEach(result ->
+                                replies.add(result.error().map(ApiError::code).orElse(ErrorCode.NONE)));
             }
 
             @Override
