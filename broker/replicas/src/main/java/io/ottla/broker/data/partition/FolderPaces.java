@@ -94,9 +94,16 @@ public final class FolderPaces {
         return holds(partition, use, DiskPace::isCrawling) && disks.isOutpaced(FolderUse.of(partition, use));
     }
 
-    /** True if the partition's disk has just passed a {@link DiskProbe}, in half the time that counts as very slow. */
-    boolean hasProvedQuick(Partition partition, Disk disk) {
-        return disks != null && disks.probeOf(dirOf(partition)).writesWithin(DiskUse.SYNC.verySlowMs / 2, disk);
+    /** The result of the latest {@link DiskProbe}. A quick disk needs half the time that counts as very slow. */
+    Fitness.Writes probe(Partition partition, Disk disk) {
+        if (disks == null) {
+            return Fitness.Writes.NONE;
+        }
+        DiskProbe probe = disks.probeOf(dirOf(partition));
+        if (probe.writesWithin(DiskUse.SYNC.verySlowMs / 2, disk)) {
+            return Fitness.Writes.QUICK;
+        }
+        return probe.writesWithin(SlowDisks.RESPONSE_MS, disk) ? Fitness.Writes.SLOW : Fitness.Writes.NONE;
     }
 
     /** True if the replica should leave the work to others. */

@@ -21,7 +21,7 @@ public final class SlowDisks {
     private static final int HEAP_SHARE = 16;
 
     /** Half the time after which a disk counts as hung. */
-    private static final long RESPONSE_MS = 2_500;
+    static final long RESPONSE_MS = 2_500;
 
     private final Shards shards;
     private final long copiedBytesMax;

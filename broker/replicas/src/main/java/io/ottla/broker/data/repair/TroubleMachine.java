@@ -1,6 +1,7 @@
 package io.ottla.broker.data.repair;
 
 import io.ottla.broker.data.partition.Fitness;
+import io.ottla.broker.data.partition.Fitness.Writes;
 import io.ottla.broker.data.repair.Presence.Aside;
 import io.ottla.broker.data.repair.Presence.Holding;
 import io.ottla.broker.data.repair.Presence.Leaving;
@@ -51,8 +52,8 @@ import java.util.function.LongPredicate;
  * enough; it leads beside an in-sync follower, and its repair waits or has taken 5 s (60 s if writes need it), or it
  * cannot read its tiered records; it is Truncating.
  *
- * <p>A leader also needs a successor whose {@link Fitness} is better: one that takes writes while the leader does not, or
- * else one with better records. Each election thus gives a fitter leader, and the lead cannot move in a circle.
+ * <p>A leader also needs a successor whose {@link Fitness} is better: one whose disk takes writes better, or else
+ * one with better records and no worse a disk. Each election thus gives a fitter leader, and the lead cannot move in a circle.
  *
  * <pre>
  *   Serving ───a reason has lasted─────────────────────────► Holding
@@ -314,16 +315,19 @@ final class TroubleMachine {
 
     private ReplicaList successorsFor(Reason reason, Situation now, long nowMs) {
         if (reason == Reason.WRITES) {
-            return now.fittest((_, follower) -> follower.takesWrites());
+            ReplicaList quick = now.fittest((_, follower) -> follower.writes() == Writes.QUICK);
+            return quick.isEmpty() && refuses(now, nowMs)
+                    ? now.fittest((_, follower) -> follower.writes() == Writes.SLOW)
+                    : quick;
         }
         boolean lacksRemote = nowMs < lacksRemoteUntilMs;
         // The fitness leaves out a gap in a store that is within reach.
         Fitness own = lacksRemote
                 ? now.comparison().own().lackingAny()
                 : now.comparison().own();
-        boolean takesWrites = own.takesWrites() && !refuses(now, nowMs);
+        Writes writes = refuses(now, nowMs) ? Writes.NONE : own.writes();
         return now.fittest((id, follower) -> Fitness.BY_RECORDS.compare(follower, own) < 0
-                && (follower.takesWrites() || !takesWrites)
+                && follower.writes().compareTo(writes) >= 0
                 && (!lacksRemote || mayHaveRemote.test(id)));
     }
 

@@ -194,7 +194,7 @@ final class TroubledReplica {
                         .filter(MetadataVersion::hasDirectoryAssignment)
                         .isPresent(),
                 new Situation.Comparison(
-                        Fitness.of(partition, table, !isSlow, turn.nowMs()),
+                        Fitness.of(partition, table, isSlow ? Fitness.Writes.SLOW : Fitness.Writes.QUICK, turn.nowMs()),
                         search.responses(peers.known().leaderEpoch()),
                         isOutpaced));
     }

@@ -56,7 +56,7 @@ class TroubleMachineTest {
     }
 
     private static Fitness fitness(long lackedOffsets, boolean takesWrites) {
-        return new Fitness(Long.MAX_VALUE, lackedOffsets, takesWrites);
+        return new Fitness(Long.MAX_VALUE, lackedOffsets, takesWrites ? Fitness.Writes.QUICK : Fitness.Writes.NONE);
     }
 
     private Presence step() {

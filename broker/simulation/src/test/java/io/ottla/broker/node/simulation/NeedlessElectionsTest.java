@@ -120,6 +120,25 @@ class NeedlessElectionsTest {
     }
 
     @Test
+    void aLeaderWithAFullDiskLeavesForAFollowerWithSlowerFsyncs() {
+        partition.fill(1);
+        SickDisks disks = new SickDisks(cluster);
+        for (int node : List.of(2, 3)) {
+            cluster.plan().logDirs().forEach(dir -> disks.delay(partition.node(node), Operation.FORCE, dir, 600));
+        }
+        cluster.host(1).disk().leaveRoomFor(0);
+        cluster.run(1_000);
+
+        List<ErrorCode> responses = new ArrayList<>();
+        for (int step = 0; step < 120 && !responses.contains(ErrorCode.NONE); step++) {
+            produce(partition, -1, responses);
+            cluster.run(500);
+        }
+
+        assertThat(responses).contains(ErrorCode.NONE);
+    }
+
+    @Test
     void theLeaderStaysWhileTheFsyncsOfAllNodesAreSlow() {
         partition.fill(1);
         SickDisks disks = new SickDisks(cluster);
