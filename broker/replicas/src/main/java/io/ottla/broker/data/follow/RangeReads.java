@@ -69,12 +69,14 @@ public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax)
 
     /** Fetches once, as a consumer. Any replica answers that, also one on Kafka. */
     public void read(Partition partition, int replicaId, long offset, int maxBytes, Consumer<Answer> then) {
+        fetchAsConsumer(partition, replicaId, offset, maxBytes, data -> then.accept(answerIn(data, offset)));
+    }
+
+    private void fetchAsConsumer(
+            Partition partition, int replicaId, long offset, int maxBytes, Consumer<PartitionData> then) {
         FetchRequest request = requestFor(partition, offset, maxBytes)
                 .unknownTaggedFields(List.of(new RawTaggedField(PrivateTags.REPAIR, new byte[0])));
-        fetchConfirmed(
-                offset,
-                receiver -> calls.send(replicaId, request, onShard(partition, receiver)),
-                data -> then.accept(answerIn(data, offset)));
+        fetchConfirmed(offset, receiver -> calls.send(replicaId, request, onShard(partition, receiver)), then);
     }
 
     /** Fetches once from the leader, which takes the offset for this follower's end, and keeps the tombstones after it. */
@@ -101,7 +103,8 @@ public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax)
     /**
      * Lets a follower read at an offset, and tell how well it could lead. A follower on Kafka or an earlier release tells
      * nothing, and counts as fit if it delivers the batch there, or else the last committed one if the offset is beyond
-     * that. Kafka's ACLs may forbid the read. Only a follower can then get the records, so that counts as fit too.
+     * that. If the log has no committed record, a response without an error is enough. Kafka's ACLs may forbid the read.
+     * Only a follower can then get the records, so that counts as fit too.
      *
      * @param leaderEpoch that of the election, which may be ahead of the partition's
      * @param then gets nothing after an error, or if the follower has sent a damaged batch
@@ -116,14 +119,15 @@ public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax)
                         told.filter(_ -> isUploaded || extentIn(data, offset).isPresent()));
                 return;
             }
-            long committedOffset = Math.max(0, Math.min(offset, partition.highWatermark() - 1));
-            read(
-                    partition,
-                    replicaId,
-                    committedOffset,
-                    1,
-                    answer -> then.accept(Optional.of(Fitness.FULLY_FIT)
-                            .filter(_ -> answer instanceof Sent || answer == Unsent.FORBIDDEN)));
+            long startOffset = partition.log().logStartOffset();
+            boolean hasCommitted = startOffset < partition.highWatermark();
+            long asked = hasCommitted ? Math.min(offset, partition.highWatermark() - 1) : startOffset;
+            fetchAsConsumer(partition, replicaId, asked, 1, response -> {
+                Answer answer = answerIn(response, asked);
+                boolean isFit =
+                        answer instanceof Sent || answer == Unsent.FORBIDDEN || (!hasCommitted && isEmpty(response));
+                then.accept(Optional.of(Fitness.FULLY_FIT).filter(_ -> isFit));
+            });
         });
     }
 
