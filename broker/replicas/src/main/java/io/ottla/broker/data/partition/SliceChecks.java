@@ -1,6 +1,8 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.broker.shard.ShardMessage;
 import io.ottla.storage.log.partition.PartitionLog;
+import io.ottla.storage.log.read.ColdReads;
 import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.log.read.SliceCheck;
 import java.util.Optional;
@@ -15,6 +17,13 @@ public final class SliceChecks {
     private final DiskWork threads;
     private boolean isStopped;
 
+    public enum Verdict {
+        SOUND,
+        DAMAGED,
+        /** The log was compacted, repaired or truncated meanwhile, so the check may have read other bytes. */
+        OUTDATED
+    }
+
     SliceChecks(PartitionTable table, DiskWork threads) {
         this.table = table;
         this.threads = threads;
@@ -27,31 +36,35 @@ public final class SliceChecks {
                 : Optional.empty();
     }
 
-    /** Runs a check, and tells {@code then} on the shard if the slice is sound. Another thread runs a long check. */
-    public void run(Partition partition, SliceCheck check, Consumer<Boolean> then) {
+    /** Runs a check, and tells {@code then} the verdict on the shard. Another thread runs a long check. */
+    public void run(Partition partition, SliceCheck check, Consumer<Verdict> then) {
         if (check.isShort() || isStopped) {
             check.runHere();
-            then.accept(hasPassed(partition, check));
-        } else {
-            threads.forFolder(FolderPaces.dirOf(partition))
-                    .submit(
-                            check::runElsewhere,
-                            _ -> table.shard().sendEvenIfFull(_ -> then.accept(hasPassed(partition, check))));
+            then.accept(verdictOf(partition, check));
+            return;
         }
+        ColdReads reads = partition.log().coldReads();
+        long rewrites = reads.rewrites();
+        ShardMessage end = _ -> {
+            boolean isCurrent = partition.log().coldReads() == reads && reads.rewrites() == rewrites;
+            then.accept(isCurrent ? verdictOf(partition, check) : Verdict.OUTDATED);
+        };
+        threads.forFolder(FolderPaces.dirOf(partition))
+                .submit(check::runElsewhere, _ -> table.shard().sendEvenIfFull(end));
     }
 
     /** Checks a slice on the shard, for a reader that cannot pause. Releases the slice if it is damaged. */
     public boolean admit(Partition partition, long startOffset, LogSlice slice) {
         Optional<SliceCheck> check = of(partition, startOffset, slice, false);
         check.ifPresent(SliceCheck::runHere);
-        boolean isSound = check.isEmpty() || hasPassed(partition, check.get());
+        boolean isSound = check.isEmpty() || verdictOf(partition, check.get()) == Verdict.SOUND;
         if (!isSound) {
             slice.release();
         }
         return isSound;
     }
 
-    private boolean hasPassed(Partition partition, SliceCheck check) {
+    private Verdict verdictOf(Partition partition, SliceCheck check) {
         if (check.foundDamage() && table.online(partition.name()) == partition) {
             PartitionLog log = partition.log();
             log.coldReads().distrust();
@@ -60,7 +73,7 @@ public final class SliceChecks {
                 table.coldReads().scrub(partition, check.fromOffset(), check.bytes(), (_, _) -> {});
             }
         }
-        return !check.foundDamage();
+        return check.foundDamage() ? Verdict.DAMAGED : Verdict.SOUND;
     }
 
     /** Passes no more checks to other threads. */

@@ -76,9 +76,12 @@ final class FetchPart implements PartitionReader {
             round.part().answer(place, fetched);
             return;
         }
-        checks.run(partition, check.get(), isSound -> {
-            if (isSound) {
+        checks.run(partition, check.get(), verdict -> {
+            if (verdict == SliceChecks.Verdict.SOUND) {
                 round.part().answer(place, fetched);
+            } else if (verdict == SliceChecks.Verdict.OUTDATED && !isForRepair() && !isLeaderOf(partition)) {
+                // The reader asks again. A replica in search of records would take this for a sign that there are none.
+                round.part().answer(place, fetched.withoutRecords().asExhausted());
             } else {
                 fetched.release();
                 failed(ErrorCode.KAFKA_STORAGE_ERROR);
