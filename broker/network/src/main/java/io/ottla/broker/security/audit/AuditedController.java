@@ -55,7 +55,11 @@ public record AuditedController(ActiveController controller, Actor actor) implem
 
         @Override
         public R afterHandOvers(R planned, TopicsImage topics) {
-            return command.afterHandOvers(planned, topics);
+            R result = command.afterHandOvers(planned, topics);
+            if (!result.equals(planned)) {
+                lines = lines.stream().map(AuditLine::unconfirmed).toList();
+            }
+            return result;
         }
 
         @Override
