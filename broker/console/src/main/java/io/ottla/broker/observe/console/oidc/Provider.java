@@ -158,7 +158,8 @@ final class Provider {
     }
 
     /**
-     * The provider's page at which the user logs out; empty if the provider has none.
+     * The provider's page at which the user logs out; empty if the provider has none, or if it demands an ID token
+     * that the brokers would accept.
      *
      * @param next the page to which the provider then sends the browser; null for none
      */
@@ -167,8 +168,10 @@ final class Provider {
         if (endpoint == null) {
             return Optional.empty();
         }
-        boolean hasHint = isHarmless(tokens.id(), nowMs)
-                || DEMANDS_ID_TOKEN.matcher(endpoint.getPath()).find();
+        boolean hasHint = isHarmless(tokens.id(), nowMs);
+        if (!hasHint && DEMANDS_ID_TOKEN.matcher(endpoint.getPath()).find()) {
+            return Optional.empty();
+        }
         JWT hint = hasHint ? parse(tokens.id().value(), "ID") : null;
         URI page = new LogoutRequest(endpoint, hint, null, client, next, null, null).toURI();
         // Cognito knows the next page only by this name, and other providers ignore it.
@@ -176,7 +179,7 @@ final class Provider {
                 next == null ? page : URI.create(page + "&logout_uri=" + URLEncoder.encode(next.toString(), UTF_8)));
     }
 
-    /** The logout's address stays in the browser's history, so it should have no token that the brokers accept. */
+    /** The logout's address stays in the browser's history, so it must have no token that the brokers accept. */
     private boolean isHarmless(Secret idToken, long nowMs) throws ProviderException {
         Instant expiry = claimsOf(idToken.value(), "ID").getExpirationTime().toInstant();
         return !brokersAcceptIdTokens

@@ -108,7 +108,7 @@ public final class SingleSignOn {
     }
 
     /**
-     * The provider's page at which the user logs out; empty if the provider has none. Does not wait for the provider.
+     * The provider's page at which the user logs out; empty if there is none to use. Does not wait for the provider.
      *
      * @param page the console's page, to which the provider then sends the browser
      */

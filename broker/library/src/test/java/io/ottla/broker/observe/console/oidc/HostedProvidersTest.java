@@ -41,7 +41,8 @@ class HostedProvidersTest {
             HttpResponse<String> logout = browser.post("logout?page=" + browser.page(), "");
 
             assertThat(browser.get("api/me").statusCode()).isEqualTo(401);
-            if (habits.document().contains("end_session_endpoint")) {
+            // The org's own server of Okta demands an ID token, which this example's brokers accept.
+            if (habits.document().contains("end_session_endpoint") && !habits.equals(new Habits.Okta(false))) {
                 assertThat(provider.logOut(SignOnBrowser.providerPageIn(logout)))
                         .as("the page after the provider's logout")
                         .isEqualTo(browser.page());

@@ -179,6 +179,20 @@ class ProvidersTest {
     }
 
     @Test
+    void aLogoutThatDemandsAnIdTokenIsLeftOutWhileTheBrokersAcceptIt() throws Exception {
+        provider.discovery = document -> document.replace("/logout", "/oauth2/v1/logout");
+        SingleSignOn signOn = signOn(provider.broker().set("ottla.console.oidc.token", "id"));
+        Grant grant = logIn(signOn);
+
+        assertThat(signOn.logoutPage(grant, Optional.of(PAGE))).isEmpty();
+
+        nowMs = grant.tokens().expiresMs() + 60_000;
+
+        assertThat(signOn.logoutPage(grant, Optional.of(PAGE)).orElseThrow().getQuery())
+                .contains("id_token_hint");
+    }
+
+    @Test
     void aProviderAtAnInnerAddressIsAskedThereAndShownToBrowsersAtItsOuterOne() throws Exception {
         String outer = "http://127.0.0.1:" + FreePorts.pick() + "/outer";
         provider.discovery = document -> document.replace(provider.issuer(), outer);
