@@ -140,10 +140,17 @@ public final class ConfigDescriptions {
      * @param overrides the group's own configurations
      */
     public List<ConfigDescription> ofGroup(Map<String, String> overrides) {
+        return ofGroup(overrides, List.of());
+    }
+
+    /** Like {@link #ofGroup(Map)}. A client that names one of Ottla's keys also gets the broker's default for it. */
+    public List<ConfigDescription> ofGroup(Map<String, String> overrides, List<String> named) {
         ConfigValues values = broker.groupValues(overrides);
         Map<String, ConfigDescription.Synonym> ofShares = broker.shareDefaults(overrides);
         return ConfigDefinitions.group().keys().stream()
-                .filter(key -> isVisible(key, overrides) || isSetForBroker(key))
+                .filter(key -> isVisible(key, overrides)
+                        || isSetForBroker(key)
+                        || (ofShares.containsKey(key.name()) && named.contains(key.name())))
                 .map(key -> {
                     List<ConfigDescription.Synonym> defaults = BrokerConfigs.brokerKeyOfGroup(key.name())
                             .map(name -> broker.synonyms(name, key.sensitive()))
