@@ -95,7 +95,7 @@ final class PendingCommand<R> {
                 asked.add(new PartitionId(change.topicId(), change.partitionId()));
             }
         }
-        return asked;
+        return List.copyOf(asked);
     }
 
     /** Called when the {@link #awaitedHandOvers} have ended. */

@@ -74,7 +74,11 @@ class CordonedBrokerTest {
         PrintStream out = new PrintStream(bytes, true, UTF_8);
 
         new RestoreProgram(Map.of(), out, out)
-                .run("restore", "--bootstrap-server=" + cluster.bootstrapServers(), "--config=" + config);
+                .run(
+                        "restore",
+                        "--bootstrap-server=" + cluster.bootstrapServers(),
+                        "--config=" + config,
+                        "--accept=topic:orders");
 
         assertThat(bytes.toString(UTF_8)).contains("with 1 partition and 1 replica", "--replicas 2");
     }
