@@ -63,7 +63,6 @@ nav:
   - Secure it:
       - Security: security.md
       - OAuth and Kerberos: logins.md
-      - Identity providers: providers.md
       - Audit log: audit.md
       - Plug-ins: plugins.md
   - Monitor it:

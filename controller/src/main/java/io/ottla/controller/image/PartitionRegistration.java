@@ -21,7 +21,6 @@ import java.util.List;
  * @param leaderEpoch rises by one with every change of the leader
  * @param partitionEpoch rises by one with every change of the partition
  * @param absentLogs the notes about replicas that are away or stalled
- * @param handOver the request to the leader in this partition epoch
  */
 public record PartitionRegistration(
         ReplicaList replicas,
@@ -35,8 +34,7 @@ public record PartitionRegistration(
         LeaderRecoveryState leaderRecoveryState,
         int leaderEpoch,
         int partitionEpoch,
-        List<AbsentLog> absentLogs,
-        HandOver handOver) {
+        List<AbsentLog> absentLogs) {
 
     public static final int NO_LEADER = -1;
     /** In a change record: the leader and the leader epoch stay the same. */
@@ -66,8 +64,7 @@ public record PartitionRegistration(
                 LeaderRecoveryState.RECOVERED,
                 0,
                 0,
-                List.of(),
-                HandOver.NONE);
+                List.of());
     }
 
     static PartitionRegistration of(PartitionRecord record) {
@@ -84,8 +81,7 @@ public record PartitionRegistration(
                 LeaderRecoveryState.of(record.leaderRecoveryState()),
                 record.leaderEpoch(),
                 record.partitionEpoch(),
-                AbsentLog.in(record.unknownTaggedFields(), List.of()),
-                HandOver.in(record.unknownTaggedFields()));
+                AbsentLog.in(record.unknownTaggedFields(), List.of()));
     }
 
     /**
@@ -108,8 +104,7 @@ public record PartitionRegistration(
                 leaderRecoveryState,
                 leaderEpoch,
                 partitionEpoch,
-                absentLogs,
-                handOver);
+                absentLogs);
     }
 
     /** A copy with the change applied. */
@@ -131,8 +126,7 @@ public record PartitionRegistration(
                         : LeaderRecoveryState.of(change.leaderRecoveryState()),
                 leaderChanges ? leaderEpoch + 1 : leaderEpoch,
                 partitionEpoch + 1,
-                AbsentLog.in(change.unknownTaggedFields(), absentLogs),
-                HandOver.in(change.unknownTaggedFields()));
+                AbsentLog.in(change.unknownTaggedFields(), absentLogs));
     }
 
     /** A note ends when its replica is in sync or removed, even by a controller that knows no notes. */
@@ -157,7 +151,7 @@ public record PartitionRegistration(
                 .leaderRecoveryState(leaderRecoveryState.code())
                 .leaderEpoch(leaderEpoch)
                 .partitionEpoch(partitionEpoch)
-                .unknownTaggedFields(handOver.addTo(AbsentLog.fieldsOf(absentLogs, List.of())));
+                .unknownTaggedFields(AbsentLog.fieldsOf(absentLogs, List.of()));
         if (version.hasDirectoryAssignment()) {
             record.directories(directories);
         }
@@ -170,11 +164,6 @@ public record PartitionRegistration(
 
     public boolean hasLeader() {
         return leader != NO_LEADER;
-    }
-
-    /** True while an election waits for the leader to pause its appends. */
-    public boolean isHandingOver() {
-        return handOver != HandOver.NONE;
     }
 
     /** Tells if the first replica leads the partition. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.controller.decide.election.Elected;
 import io.ottla.controller.decide.election.Election;
 import io.ottla.controller.decide.election.LeaderChoice;
-import io.ottla.controller.image.HandOver;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
@@ -58,8 +57,7 @@ final class PartitionChangeTest {
                 LeaderRecoveryState.RECOVERED,
                 7,
                 9,
-                List.of(),
-                HandOver.NONE);
+                List.of());
         var change = new PartitionChange(
                 before,
                 PartitionChange.Target.of(before),
@@ -167,8 +165,7 @@ final class PartitionChangeTest {
                     random.nextInt(4) == 0 ? LeaderRecoveryState.RECOVERING : LeaderRecoveryState.RECOVERED,
                     7,
                     9,
-                    List.of(),
-                    HandOver.NONE);
+                    List.of());
         }
 
         private static ReplicaList list(List<Integer> ids) {

@@ -14,21 +14,13 @@ public final class ProducerRoom {
     /** Null until a client has added a producer. */
     private Stake stake;
 
-    private long nowMs;
-    private long admittedMs;
-
     ProducerRoom() {}
 
     /** Charges new producers to a client, until {@link #endCharging}. */
-    public void chargeTo(Sender.Source client, long timeMs) {
-        noteTime(timeMs);
+    public void chargeTo(Sender.Source client) {
         if (account != null) {
             account.chargeTo(client);
         }
-    }
-
-    void noteTime(long timeMs) {
-        nowMs = timeMs;
     }
 
     public void endCharging() {
@@ -61,12 +53,11 @@ public final class ProducerRoom {
      * Asks for a new producer, and charges it to the client. The table is the thing that grows, so a flood of producers
      * on one partition leaves the reserve to the other partitions.
      */
-    boolean admits(long producerId, long tableBytes, long producerBytes) {
+    boolean admits(long tableBytes, long producerBytes) {
         if (account == null) {
             return true;
         }
-        boolean isAdmitted = account.admitsProducer(tableBytes, producerBytes, producerId, admittedMs, nowMs);
-        admittedMs = isAdmitted ? nowMs : admittedMs;
+        boolean isAdmitted = account.admitsGrowth(tableBytes, producerBytes);
         if (isAdmitted && account.hasSender()) {
             stake = stake == null ? new Stake(tableBytes) : stake;
             stake.add(account, producerBytes);

@@ -157,8 +157,7 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
                         settings.node().rack(),
                         registered.ids(),
                         partitions.ledgers().doubtsCleanStop() ? OptionalLong.empty() : registered.cleanShutdownEpoch())
-                .withDefaultsOf(partitions.views().current().fileConfigs())
-                .pausingForHandOvers();
+                .withDefaultsOf(partitions.views().current().fileConfigs());
         return partitions.ignoresCase() ? facts.ignoringCase() : facts;
     }
 

@@ -3,7 +3,6 @@ package io.ottla.broker.tier;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.remote.RemoteListing;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -62,9 +61,8 @@ final class MissingRecords {
                 .orElseGet(() -> new CopySearch(tier, wanted.getAsLong()));
         search = Optional.of(current);
         current.step();
-        OptionalInt holder = current.result().map(CopySearch.Result::holder).orElse(OptionalInt.empty());
-        if (holder.isPresent()) {
-            tier.table.failures().lacksRemoteRecords(tier.partition, id -> id == holder.getAsInt(), tier.turn);
+        if (current.result().filter(result -> result.holder().isPresent()).isPresent()) {
+            tier.table.failures().lacksRemoteRecords(tier.partition, tier.turn);
         }
         if (gap.flatMap(this::answersOn).isPresent()
                 && !trouble().equals(logged)

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.AbsentLog;
 import io.ottla.controller.image.DirectoryIds;
-import io.ottla.controller.image.HandOver;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
@@ -93,7 +92,6 @@ final class BallotTest {
                 LeaderRecoveryState.RECOVERED,
                 5,
                 5,
-                metadata.contains("noted") ? List.of(new AbsentLog(3, 2, 0)) : List.of(),
-                HandOver.NONE);
+                metadata.contains("noted") ? List.of(new AbsentLog(3, 2, 0)) : List.of());
     }
 }

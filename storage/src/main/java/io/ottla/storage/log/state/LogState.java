@@ -70,14 +70,11 @@ public final class LogState {
     /** Tells if the data folder has space for more records. */
     public final SpaceGauge space;
 
-    /** The records that were written or checked once, and are probably in memory. */
+    /** The records that need no check, and are probably in memory. */
     public final CachedOffsets cached;
 
-    /** The records that were in memory a moment ago. {@link LogEnvironment#momentAt} gives its ages. */
+    /** The records that were in memory a moment ago. Its ages are {@link LogEnvironment#moment}s. */
     public final CachedOffsets justUsed;
-
-    /** The records that were just written or checked. {@link LogEnvironment#instantAt} gives its ages. */
-    public final CachedOffsets justChecked;
 
     /** True if a reader has got records since the last write. It probably reads along. */
     private boolean wasRead;
@@ -116,8 +113,7 @@ public final class LogState {
         this.highWatermark = localStartOffset();
         checkOffsets(found.checkpoint().recoveryPoint());
         this.cached = new CachedOffsets(logEndOffset, environment.cacheClock().age());
-        this.justUsed = new CachedOffsets(logEndOffset, LogEnvironment.momentAt(environment.steadyMs()));
-        this.justChecked = new CachedOffsets(logEndOffset, LogEnvironment.instantAt(environment.steadyMs()));
+        this.justUsed = new CachedOffsets(logEndOffset, environment.moment());
         this.changed = !files.unchanged();
         this.epochs = new LogEpochs(found.epochs(), changed);
         this.namesChanged = changed;

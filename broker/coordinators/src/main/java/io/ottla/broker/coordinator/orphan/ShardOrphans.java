@@ -117,11 +117,12 @@ final class ShardOrphans {
                 producer.transactionFirstOffset().orElseThrow());
     }
 
-    /** True if the transaction is still open, and no repair may bring back its marker. */
+    /** True if the transaction is still open, and no damage may hide a marker that a repair would bring back. */
     private boolean mayEnd(OpenTransaction transaction) {
         Partition partition = table.online(transaction.partition());
         return partition != null
-                && !partition.log().health().mayLackRecords(transaction.firstOffset(), Long.MAX_VALUE)
+                && partition.log().health().damage().stream()
+                        .allMatch(damage -> damage.toOffset() <= transaction.firstOffset())
                 && partition
                         .log()
                         .producers()

@@ -55,7 +55,6 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
     private final int heartbeatMs;
     private final KnownController active;
     private final ControllerRequests requests;
-    private final NewTopicWait newTopics;
 
     /**
      * @param loop retries open requests and times them out; it may be the event loop of the connections
@@ -80,7 +79,6 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
         this.heartbeatMs = heartbeatMs;
         this.active = new KnownController(peers, () -> ActiveNode.of(own.quorum(), nodeId, addresses));
         this.requests = new ControllerRequests(loop, active::now);
-        this.newTopics = new NewTopicWait(loop, name -> own.image().topics().topic(name) != null);
     }
 
     /** Keeps the requests of clients from waiting for each other, for a cluster whose plug-ins may be slow. */
@@ -105,11 +103,7 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
 
     @Override
     public void createTopics(CreateTopics command, CommandReply<List<CreateTopics.Outcome>> reply) {
-        begin(
-                command,
-                timeoutMs -> CommandMessages.newTopics(command, timeoutMs),
-                newTopics.before(command, reply),
-                AWAITED_MS);
+        begin(command, timeoutMs -> CommandMessages.newTopics(command, timeoutMs), reply, AWAITED_MS);
     }
 
     @Override
@@ -170,7 +164,7 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
     }
 
     private <Q extends ApiMessage, R extends ApiMessage> ApiHandler<Q, R> forwarding(ApiHandler<Q, R> handler) {
-        return new ForwardingHandler<>(handler, lanes, requests, newTopics);
+        return new ForwardingHandler<>(handler, lanes, requests);
     }
 
     /**

@@ -128,7 +128,7 @@ final class PartitionMessages {
                     .computeIfAbsent(assignment.topicId(), any -> new ArrayList<>())
                     .add(new AssignReplicasToDirsRequest.PartitionData()
                             .partitionIndex(assignment.partitionId())
-                            .unknownTaggedFields(AsideFields.of(assignment)));
+                            .unknownTaggedFields(AsideEpochField.of(assignment.partitionEpoch())));
         }
         List<AssignReplicasToDirsRequest.DirectoryData> data = new ArrayList<>();
         directories.forEach((directory, byTopic) -> {

@@ -228,9 +228,6 @@ final class FollowerScript implements StuckFollowers {
     }
 
     @Override
-    public void beganRebuild(Partition partition, ShardTurn turn) {}
-
-    @Override
     public void damagedTail(Partition damaged, long offset, ShardTurn turn) {
         events.add("asks for a repair from offset " + offset);
     }

@@ -2,7 +2,6 @@ package io.ottla.broker.data.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.data.partition.Fitness;
 import io.ottla.broker.data.repair.Presence.Aside;
 import io.ottla.broker.data.repair.Presence.Holding;
 import io.ottla.broker.data.repair.Presence.Leaving;
@@ -19,7 +18,6 @@ import io.ottla.storage.log.OffsetRange;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +37,6 @@ class TroubleMachineTest {
     private boolean isDamaged;
     private boolean isCommitted = true;
     private Disk disk = Disk.FINE;
-    private Map<Integer, Fitness> followers = Map.of(2, Fitness.FULLY_FIT, 3, Fitness.FULLY_FIT);
 
     /** Happens before each step. */
     private Runnable trouble = () -> {};
@@ -55,10 +52,6 @@ class TroubleMachineTest {
                 ReplicaList.of(1, 2, 3), List.of(folder, FOLDER, FOLDER), ReplicaList.of(inSync));
     }
 
-    private static Fitness fitness(long lackedOffsets, boolean takesWrites) {
-        return new Fitness(Long.MAX_VALUE, lackedOffsets, takesWrites ? Fitness.Writes.QUICK : Fitness.Writes.NONE);
-    }
-
     private Presence step() {
         nowMs += STEP_MS;
         trouble.run();
@@ -68,8 +61,7 @@ class TroubleMachineTest {
                 isCommitted,
                 END,
                 false);
-        var comparison = new Situation.Comparison(fitness(isDamaged ? 10 : 0, disk == Disk.FINE), followers, false);
-        List<Action> due = machine.step(new Situation(1, partition, minInSync, log, disk, true, comparison), nowMs);
+        List<Action> due = machine.step(new Situation(1, partition, minInSync, log, disk, true), nowMs);
         actions.addAll(due);
         if (due.contains(Action.REBUILD) && outcome != null) {
             machine.attemptEnded(outcome, nowMs);
@@ -205,45 +197,26 @@ class TroubleMachineTest {
     }
 
     @Test
-    void aDamagedLeaderStaysUntilAFollowerLacksFewerRecords() {
+    void afterAGiveUpALeaderKeepsTheLeadForAsLongAsItWritesSegments() {
         isDamaged = true;
-        followers = Map.of(2, fitness(10, true));
+        outcome = null;
+        machine.gaveUp(RANGE);
+        assertStays(Serving.class);
+        machine.attemptEnded(new RepairOutcome.Advanced(), nowMs);
         assertStays(Serving.class);
 
-        followers = Map.of(2, fitness(9, true), 3, fitness(8, true));
+        outcome = new RepairOutcome.NoRoom();
+        machine.attemptEnded(outcome, nowMs);
         report();
-        assertThat(machine.successors()).isEqualTo(ReplicaList.of(3));
-    }
-
-    /** That follower would hand the lead back for its full disk. */
-    @Test
-    void aDamagedLeaderStaysBesideFullFollowersUnlessItIsFullToo() {
-        isDamaged = true;
-        followers = Map.of(2, fitness(0, false));
-        assertStays(Serving.class);
-
-        refuse();
-        report();
-        assertThat(lostBeside(2, 3)).isInstanceOf(Returning.class);
     }
 
     @Test
-    void aFollowerThatIsOutOfSyncIsNoSuccessor() {
+    void aGiveUpDoesNotCountForLaterDamage() {
+        machine.gaveUp(RANGE);
+        step();
         isDamaged = true;
-        partition = partition(FOLDER, 1, 2);
-        followers = Map.of(3, Fitness.FULLY_FIT);
-        assertStays(Serving.class);
-    }
-
-    @Test
-    void aFullLeaderStaysUntilAFollowerTakesWrites() {
-        refuse();
-        followers = Map.of(2, fitness(0, false), 3, fitness(0, false));
-        assertStays(Serving.class);
-
-        followers = Map.of(2, fitness(0, false), 3, fitness(5, true));
-        report();
-        assertThat(machine.successors()).isEqualTo(ReplicaList.of(3));
+        outcome = null;
+        assertThat(report()).isLessThan(10_000);
     }
 
     @Test
@@ -255,9 +228,8 @@ class TroubleMachineTest {
 
     @Test
     void aLeaderThatLacksRemoteRecordsHandsOverWithoutARepair() {
-        trouble = () -> machine.lackedRemote(id -> id == 3, nowMs);
+        trouble = () -> machine.lackedRemote(nowMs);
         report();
-        assertThat(machine.successors()).isEqualTo(ReplicaList.of(3));
         assertThat(lostBeside(2, 3)).isInstanceOf(Returning.class);
         comeBack(2, 3, 1);
         assertStays(Serving.class);

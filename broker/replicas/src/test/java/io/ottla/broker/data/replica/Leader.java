@@ -1,7 +1,6 @@
 package io.ottla.broker.data.replica;
 
 import io.ottla.controller.image.DirectoryIds;
-import io.ottla.controller.image.HandOver;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
@@ -69,8 +68,7 @@ final class Leader implements ReplicaBrokers {
                 LeaderRecoveryState.RECOVERED,
                 leaderEpoch,
                 partitionEpoch,
-                List.of(),
-                HandOver.NONE);
+                List.of());
     }
 
     /**

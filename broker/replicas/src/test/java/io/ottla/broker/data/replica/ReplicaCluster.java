@@ -2,7 +2,6 @@ package io.ottla.broker.data.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.controller.image.HandOver;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.wire.api.ErrorCode;
@@ -152,8 +151,7 @@ final class ReplicaCluster {
                 partition.leaderRecoveryState(),
                 partition.leaderEpoch(),
                 partition.partitionEpoch(),
-                List.of(),
-                HandOver.NONE);
+                List.of());
     }
 
     private void elect(int leader) {

@@ -20,8 +20,8 @@ import io.ottla.wire.message.DescribeClusterResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
  * DescribeCluster, versions 0 to 2: returns the cluster's id, and its brokers or its controllers. A broker's listener
@@ -34,18 +34,17 @@ import java.util.function.UnaryOperator;
 final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest, DescribeClusterResponse> {
     private final ClusterMembers members;
     private final Supplier<List<Sign>> signs;
-    private final UnaryOperator<List<RawTaggedField>> notices;
+    private final Consumer<List<RawTaggedField>> notices;
     private final List<OwnQuestion> questions;
 
     /**
      * @param members the nodes that the listener describes
-     * @param notices gets the tagged fields of a broker's request with one of the {@link HangNotices}, and returns
-     *     those of the response
+     * @param notices gets the tagged fields of a broker's request with one of the {@link HangNotices}
      */
     DescribeClusterHandler(
             ClusterMembers members,
             Supplier<List<Sign>> signs,
-            UnaryOperator<List<RawTaggedField>> notices,
+            Consumer<List<RawTaggedField>> notices,
             List<OwnQuestion> questions) {
         this.questions = questions;
         this.notices = notices;
@@ -70,8 +69,7 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest,
     public void handle(
             RequestContext context, DescribeClusterRequest request, Responder<DescribeClusterResponse> responder) {
         if (HangNotices.isIn(request.unknownTaggedFields()) && context.access().may(Operation.CLUSTER_ACTION)) {
-            responder.send(answer(context, request).unknownTaggedFields(notices.apply(request.unknownTaggedFields())));
-            return;
+            notices.accept(request.unknownTaggedFields());
         }
         Optional<OwnQuestion> question = questions.stream()
                 .filter(own -> own.isIn(request.unknownTaggedFields()))

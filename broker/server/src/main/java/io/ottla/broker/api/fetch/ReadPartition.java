@@ -219,8 +219,7 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 partition.log().logStartOffset(),
                 terms.fromFollower() || terms.isForRepair() ? CompactionNews.of(partition) : Optional.empty(),
                 Optional.empty(),
-                Arrivals.NONE,
-                Optional.empty());
+                Arrivals.NONE);
     }
 
     /** The error for this fetch, or {@link ErrorCode#NONE}. */

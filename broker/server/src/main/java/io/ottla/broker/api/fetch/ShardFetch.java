@@ -22,6 +22,7 @@ final class ShardFetch {
     private final FileBudget files;
     private final FetchTerms terms;
     private final FollowerNews news;
+    private final boolean isFirstRead;
     private final FetchBudget budget;
     private long awaitedBytes;
 
@@ -40,14 +41,15 @@ final class ShardFetch {
                 ? (partition, asked) -> table.replicated()
                         .fetched(partition, terms.follower(), asked.followerLogStartOffset(), asked.fetchOffset(), turn)
                 : FollowerNews.NONE;
-        return new ShardFetch(table, terms, news);
+        return new ShardFetch(table, terms, news, true);
     }
 
     static ShardFetch later(PartitionTable table, FetchTerms terms) {
-        return new ShardFetch(table, terms, FollowerNews.NONE);
+        return new ShardFetch(table, terms, FollowerNews.NONE, false);
     }
 
-    private ShardFetch(PartitionTable table, FetchTerms terms, FollowerNews news) {
+    private ShardFetch(PartitionTable table, FetchTerms terms, FollowerNews news, boolean isFirstRead) {
+        this.isFirstRead = isFirstRead;
         this.sources = table.sources();
         this.files = table.environment().files().budget();
         this.terms = terms;
@@ -125,6 +127,10 @@ final class ShardFetch {
 
     boolean isForRepair() {
         return terms.isForRepair();
+    }
+
+    boolean isFirstRead() {
+        return isFirstRead;
     }
 
     /** The broker of a follower, or -1 for a consumer. */

@@ -75,12 +75,7 @@ final class ClusterChecks {
         of(id).ifPresent(records -> records.assigned(now));
         // Brokers remove records from these topics, so their clients check them.
         if (id.topic().contains(BackupModel.RENAMED)
-                || List.of(
-                                KeyedWriter.TOPIC,
-                                SimulatedQueue.STATES,
-                                TieredPlan.TOPIC,
-                                SchemaTopic.NAME,
-                                ChosenElections.TOPIC)
+                || List.of(KeyedWriter.TOPIC, SimulatedQueue.STATES, TieredPlan.TOPIC, SchemaTopic.NAME)
                         .contains(id.topic())) {
             return;
         }

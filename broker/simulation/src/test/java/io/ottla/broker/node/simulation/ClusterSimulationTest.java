@@ -53,7 +53,6 @@ class ClusterSimulationTest {
                 }
             }
             cluster.found();
-            cluster.elections().enforce();
             switch (pace) {
                 case USUAL -> new Accidents(cluster).causeAny();
                 case HURRIED -> storm(cluster);
@@ -68,7 +67,6 @@ class ClusterSimulationTest {
         ClusterFaults faults = new ClusterFaults(cluster, ClusterFaults.Severity.DESTRUCTIVE);
         for (int step = 0; step < STORM_STEPS; step++) {
             faults.strike();
-            cluster.elections().noteFault();
             cluster.step();
         }
     }

@@ -26,7 +26,6 @@ final class SimulatedCluster implements AutoCloseable {
     private final ClusterClients clients = new ClusterClients(this);
     private final Operator operator = new Operator(this);
     private final Excuses excuses = new Excuses(this);
-    private final ElectionBound elections = new ElectionBound(this);
     private final BitFlips flips = new BitFlips(this);
 
     /** Holds the store of tiered storage, for all nodes. */
@@ -136,10 +135,6 @@ final class SimulatedCluster implements AutoCloseable {
 
     SimulatedNetwork network() {
         return network;
-    }
-
-    ElectionBound elections() {
-        return elections;
     }
 
     BitFlips flips() {
