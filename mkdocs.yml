@@ -63,6 +63,7 @@ nav:
   - Secure it:
       - Security: security.md
       - OAuth and Kerberos: logins.md
+      - Identity providers: providers.md
       - Audit log: audit.md
       - Plug-ins: plugins.md
   - Monitor it:

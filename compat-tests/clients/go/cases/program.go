@@ -32,14 +32,17 @@ type Program struct {
 	WriteBatch func(topic, codec string, records []Record)
 	// Read returns the first count records of a topic with one partition.
 	Read func(topic string, count int) []Record
+	// Follow passes the offset of each record of partition 0 to got, without end.
+	Follow func(topic string, got func(offset int64))
 }
 
-// Main runs the cases, or one of the commands that ProgramPeer.java describes:
+// Main runs the cases, or one of the commands that ProgramPeer.java and ProgramReader.java describe:
 //
 //	BOOTSTRAP PREFIX SECURE_JSON
 //	version
 //	write BOOTSTRAP TOPIC CODEC
 //	read BOOTSTRAP TOPIC COUNT
+//	follow BOOTSTRAP TOPIC
 func (program Program) Main() {
 	arguments := os.Args[1:]
 	switch arguments[0] {
@@ -53,6 +56,9 @@ func (program Program) Main() {
 		for _, record := range program.Read(arguments[2], Must(strconv.Atoi(arguments[3]))) {
 			fmt.Printf("%d\t%s\t%s\n", record.Offset, record.Key, record.Value)
 		}
+	case "follow":
+		Bootstrap = arguments[1]
+		program.Follow(arguments[2], func(offset int64) { fmt.Println(offset) })
 	default:
 		Bootstrap, prefix = arguments[0], arguments[1]
 		Check(json.Unmarshal([]byte(arguments[2]), &secure))

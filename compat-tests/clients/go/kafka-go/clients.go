@@ -104,6 +104,13 @@ func (l listener) read(topic string, count int) []cases.Record {
 	return records
 }
 
+func follow(topic string, got func(offset int64)) {
+	reader := plain().reader(topic)
+	for {
+		got(cases.Must(reader.ReadMessage(ctx)).Offset)
+	}
+}
+
 func (l listener) expectValues(topic string, values ...string) {
 	cases.Expect(values, cases.ValuesOf(l.read(topic, len(values))))
 }

@@ -11,7 +11,7 @@ var version string
 
 func main() {
 	read := func(topic string, count int) []cases.Record { return plain().read(topic, count) }
-	cases.Program{Version: version, Cases: features(), WriteBatch: writeBatch, Read: read}.Main()
+	cases.Program{Version: version, Cases: features(), WriteBatch: writeBatch, Read: read, Follow: follow}.Main()
 }
 
 func features() []cases.Case {

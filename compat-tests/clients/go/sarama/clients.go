@@ -104,6 +104,13 @@ func (s settings) read(topic string, count int) []cases.Record {
 	return records
 }
 
+func (s settings) follow(topic string, got func(offset int64)) {
+	consumer := cases.Must(sarama.NewConsumer(s.brokers(), s.Config))
+	for message := range cases.Must(consumer.ConsumePartition(topic, 0, sarama.OffsetOldest)).Messages() {
+		got(message.Offset)
+	}
+}
+
 func (s settings) expectValues(topic string, values ...string) {
 	cases.Expect(values, cases.ValuesOf(s.read(topic, len(values))))
 }

@@ -15,7 +15,7 @@ import (
 var version string
 
 func main() {
-	cases.Program{Version: version, Cases: features(), WriteBatch: writeBatch, Read: plain().read}.Main()
+	cases.Program{Version: version, Cases: features(), WriteBatch: writeBatch, Read: plain().read, Follow: plain().follow}.Main()
 }
 
 func features() []cases.Case {

@@ -7,9 +7,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageUtil;
 
 /** An encoded request with its size in front, which any number of clients can send. */
-record Frame(ApiKeys api, short version, ByteBuffer bytes) {
+public record Frame(ApiKeys api, short version, ByteBuffer bytes) {
 
-    static Frame of(ApiMessage request, int version) {
+    public static Frame of(ApiMessage request, int version) {
         return of(
                 ApiKeys.forId(request.apiKey()),
                 (short) version,

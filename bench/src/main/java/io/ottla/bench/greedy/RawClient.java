@@ -14,11 +14,11 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ResponseHeader;
 
 /** A connection that sends encoded requests, and so needs little of the CPU that it shares with the node. */
-final class RawClient implements AutoCloseable {
+public final class RawClient implements AutoCloseable {
     private final SocketChannel socket;
     private final ByteBuffer scratch = ByteBuffer.allocate(64 << 10);
 
-    RawClient(InetSocketAddress address) throws IOException {
+    public RawClient(InetSocketAddress address) throws IOException {
         this.socket = SocketChannel.open(address);
         socket.socket().setTcpNoDelay(true);
     }
@@ -37,14 +37,14 @@ final class RawClient implements AutoCloseable {
         return receive(frame);
     }
 
-    void send(Frame frame) throws IOException {
+    public void send(Frame frame) throws IOException {
         ByteBuffer bytes = frame.bytes().duplicate();
         while (bytes.hasRemaining()) {
             socket.write(bytes);
         }
     }
 
-    AbstractResponse receive(Frame request) throws IOException {
+    public AbstractResponse receive(Frame request) throws IOException {
         ByteBuffer bytes = fill(ByteBuffer.allocate(readSize()));
         ResponseHeader.parse(bytes, request.api().responseHeaderVersion(request.version()));
         return AbstractResponse.parseResponse(request.api(), new ByteBufferAccessor(bytes), request.version());

@@ -1,34 +1,32 @@
 package io.ottla.tools;
 
-import io.ottla.option.Usage;
-import io.ottla.tools.command.AddedOptions;
-import io.ottla.tools.command.ClientSettings;
-import io.ottla.tools.command.Options;
-import io.ottla.tools.read.ReadRehearsal;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.apache.kafka.common.utils.internals.Exit;
 
 /**
- * Runs Kafka's most used tools once, so that the JVM can store their classes in an archive. With the archive, the tools
+ * Runs {@code read}, {@code write} and Kafka's most used tools once, so that the JVM can store their classes in an archive. With the archive, the tools
  * start faster. Called by {@code bin/ottla}.
  */
 public final class ToolRehearsal {
-    private static final String TOPIC = "rehearsal";
+    private static final String TOPIC = "tools";
 
-    private final String server;
+    private static final String READY = "rehearsal broker: ";
+
+    /** The options that lead to the broker, as the class {@code RehearsalBroker} describes them. */
+    private final List<List<String>> ways;
+
     private final List<Runnable> hooks = new ArrayList<>();
     private final List<Integer> exitCodes = new ArrayList<>();
 
-    private ToolRehearsal(String server) {
-        this.server = server;
+    private ToolRehearsal(List<List<String>> ways) {
+        this.ways = ways;
     }
 
     /** @param args the folder with the broker's jars */
@@ -38,7 +36,7 @@ public final class ToolRehearsal {
         System.setProperty(Tool.BY_SHORT_NAME, "true");
         Process broker = startBroker(args[0]);
         try (BufferedReader lines = broker.inputReader()) {
-            new ToolRehearsal(addressIn(lines)).run();
+            new ToolRehearsal(waysIn(lines)).run();
             broker.getOutputStream().close();
             broker.waitFor();
         } finally {
@@ -48,7 +46,6 @@ public final class ToolRehearsal {
     }
 
     private static Process startBroker(String jars) throws IOException {
-        String classPath = Path.of(jars, "*") + File.pathSeparator + System.getProperty("java.class.path");
         return new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:-UsePerfData",
@@ -57,16 +54,19 @@ public final class ToolRehearsal {
                         "-Xmx128m",
                         "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"),
                         "-cp",
-                        classPath,
-                        RehearsalBroker.class.getName())
+                        Path.of(jars, "*").toString(),
+                        "io.ottla.broker.cli.RehearsalBroker",
+                        Files.createTempDirectory("ottla-rehearsal").toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
     }
 
-    private static String addressIn(BufferedReader lines) throws IOException {
+    private static List<List<String>> waysIn(BufferedReader lines) throws IOException {
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-            if (line.startsWith(RehearsalBroker.READY)) {
-                return line.substring(RehearsalBroker.READY.length());
+            if (line.startsWith(READY)) {
+                return Files.readAllLines(Path.of(line.substring(READY.length()))).stream()
+                        .map(way -> List.of(way.split("\t", -1)))
+                        .toList();
             }
             System.err.println(line);
         }
@@ -84,7 +84,13 @@ public final class ToolRehearsal {
         run("TopicCommand", "--list");
         System.setIn(new ByteArrayInputStream("one\ntwo\n".getBytes(StandardCharsets.UTF_8)));
         run("ConsoleProducer", "--topic", TOPIC);
-        ReadRehearsal.run(server, TOPIC);
+        for (List<String> way : ways) {
+            System.setIn(new ByteArrayInputStream("three\n".getBytes(StandardCharsets.UTF_8)));
+            // Without --plain, the command would look for a registry at a port that is not the broker's.
+            run(way, "io.ottla.tools.write.WriteCommand", TOPIC, "--plain");
+            run(way, "io.ottla.tools.read.ReadCommand", TOPIC);
+        }
+        run(ways.getFirst(), "io.ottla.tools.read.ReadCommand", TOPIC, "--json", "--last", "1");
         run(
                 "consumer.ConsoleConsumer",
                 "--topic",
@@ -108,17 +114,18 @@ public final class ToolRehearsal {
                 "--add-config",
                 "retention.ms=1000");
         run("ConfigCommand", "--describe", "--entity-type", "topics", "--entity-name", TOPIC);
-        // Ottla's own commands cannot run here, since the jars for schemas are not in the archive. Parts of them can.
-        Usage own = ClientSettings.addTo(new Usage().with(AddedOptions.SCHEMA_CHOICE));
-        new Options(own, List.of(TOPIC, "--bootstrap-server", server, "-h")).refuseUnknown("", Map.of());
+    }
+
+    private void run(String tool, String... options) throws Throwable {
+        run(ways.getFirst(), "org.apache.kafka.tools." + tool, options);
     }
 
     /** Runs one tool as its script would, and then the tool's shutdown hooks. */
-    private void run(String tool, String... options) throws Throwable {
-        List<String> arguments = new ArrayList<>(List.of("--bootstrap-server", server));
+    private void run(List<String> way, String mainClass, String... options) throws Throwable {
+        List<String> arguments = new ArrayList<>(way);
         arguments.addAll(List.of(options));
         try {
-            System.setProperty(Tool.MAIN_CLASS, "org.apache.kafka.tools." + tool);
+            System.setProperty(Tool.MAIN_CLASS, mainClass);
             Tool.main(arguments.toArray(new String[0]));
         } catch (ToolEnded e) {
             // The first code counts: some tools catch ToolEnded, and then exit again with another code.

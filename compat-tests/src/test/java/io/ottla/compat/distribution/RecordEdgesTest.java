@@ -303,13 +303,24 @@ class RecordEdgesTest {
                 .hasSize(200);
     }
 
+    @Test
+    void aBrokerThatIsSlowAtFirstCausesNoDoubt() {
+        shell.succeeds("echo one | ottla write $AT busy");
+
+        ToolResult result = shell.succeeds(
+                "kill -STOP %1$d; (sleep 12; kill -CONT %1$d) & ottla read $AT busy".formatted(broker.pid()));
+
+        assertThat(result.lines()).containsExactly("one");
+        assertThat(result.errors()).isEmpty();
+    }
+
     /** The reader waits at its full pipe meanwhile, and the new topic is long enough for the old offsets. */
     @Test
     void aSlowReadFailsAtATopicThatWasCreatedAgain() throws Exception {
         create("swapped", 1, Map.of());
         String fill = "seq -f %099g 100000 | ottla write $AT swapped";
 
-        ToolResult result = shell.run(fill + "; ottla read $AT swapped | { head -c 1 > /dev/null; sleep 5;"
+        ToolResult result = shell.run(fill + "; ottla read $AT swapped | { head -c 1 > /dev/null;"
                 + " ottla topics --delete --topic swapped --force --bootstrap-server " + broker.bootstrap() + "; "
                 + fill
                 + "; cat > /dev/null; }");

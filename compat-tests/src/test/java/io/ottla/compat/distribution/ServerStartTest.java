@@ -171,7 +171,7 @@ class ServerStartTest {
         assertThat(scripts.ottla(variables, "kafka-topics").text().lines())
                 .contains("-Xmx2g")
                 .doesNotContain("-Xms2g")
-                .anyMatch(line -> line.contains("kafka-clients") && line.endsWith(":/my logins/*"));
+                .anyMatch(line -> line.contains("kafka-clients") && line.endsWith("/../my logins/*"));
     }
 
     @ParameterizedTest

@@ -10,6 +10,8 @@ import java.util.Set;
  *     ACL matches
  */
 public record AccessPolicy(Set<String> superUsers, boolean allowWithoutAcl) {
+    /** Lets only the ACLs decide. */
+    public static final AccessPolicy ACLS_ALONE = new AccessPolicy(Set.of(), false);
 
     public AccessPolicy {
         superUsers = Set.copyOf(superUsers);

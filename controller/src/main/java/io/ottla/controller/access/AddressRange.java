@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A range of IP addresses in CIDR notation, such as {@code 10.0.0.0/8} or {@code 2001:db8::/32} (KIP-1276). IPv4 and
@@ -28,6 +30,9 @@ public record AddressRange(int addressBits, int prefixLength, BigInteger prefix)
 
     /** The first 96 bits of an IPv4-mapped address, such as {@code ::ffff:10.0.0.1}. */
     private static final BigInteger MAPPED_PREFIX = BigInteger.valueOf(0xffff);
+
+    private static final BigInteger AFTER_MAPPED =
+            MAPPED_PREFIX.add(BigInteger.ONE).shiftLeft(IPV4_BITS);
 
     private static final Pattern IPV4 = Pattern.compile("(\\d{1,3}\\.){3}\\d{1,3}");
     private static final Pattern IPV4_PREFIX_LENGTH = Pattern.compile("\\d{1,2}");
@@ -86,9 +91,27 @@ public record AddressRange(int addressBits, int prefixLength, BigInteger prefix)
         }
     }
 
-    /** Returns the other half of the next wider range. For example, 11.0.0.0/8 belongs to 10.0.0.0/8. */
-    AddressRange otherHalf() {
-        return new AddressRange(addressBits, prefixLength, prefix.flipBit(0));
+    /** Returns the range's first address, and the next address after the range if there is one. */
+    Stream<AddressRange> edges() {
+        return Stream.of(prefix, prefix.add(BigInteger.ONE))
+                .filter(start -> start.bitLength() <= prefixLength)
+                .map(start -> start.shiftLeft(addressBits - prefixLength))
+                // No client has an IPv4-mapped address.
+                .map(start -> start.shiftRight(IPV4_BITS).equals(MAPPED_PREFIX) ? AFTER_MAPPED : start)
+                .map(start -> new AddressRange(addressBits, addressBits, start));
+    }
+
+    /** Returns the first address as Java writes that of a client. */
+    String firstAddress() {
+        BigInteger address = prefix.shiftLeft(addressBits - prefixLength);
+        boolean isIpv4 = addressBits == IPV4_BITS;
+        int partBits = isIpv4 ? Byte.SIZE : GROUP_BITS;
+        StringJoiner text = new StringJoiner(isIpv4 ? "." : ":");
+        for (int shift = addressBits - partBits; shift >= 0; shift -= partBits) {
+            int part = address.shiftRight(shift).intValue() & ((1 << partBits) - 1);
+            text.add(isIpv4 ? Integer.toString(part) : Integer.toHexString(part));
+        }
+        return text.toString();
     }
 
     /** For example, {@code [fe80::1%eth0]} becomes {@code fe80::1}. */

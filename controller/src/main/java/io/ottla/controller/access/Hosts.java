@@ -1,17 +1,11 @@
 package io.ottla.controller.access;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The hosts of ACLs. A host is {@code *}, one IP address, or a range such as {@code 10.0.0.0/8}. Any other text, such as
@@ -47,34 +41,8 @@ public final class Hosts {
                 || WITH_ZONE.matcher(host).matches();
     }
 
-    /**
-     * Returns one host for each set of clients that ACLs with these hosts can tell apart. Each host stands for its
-     * addresses that no narrower host has, and is left out if there are none. For example, {@code 10.0.0.0/8} is left out
-     * beside {@code 10.0.0.0/9} and {@code 10.128.0.0/9}.
-     */
-    public static List<String> distinguishable(Collection<String> hosts) {
-        Map<AddressRange, String> named = new LinkedHashMap<>();
-        hosts.forEach(host -> addressesOf(host).ifPresent(range -> named.putIfAbsent(range, host)));
-        Set<AddressRange> covered = new HashSet<>();
-        for (AddressRange range : List.copyOf(named.keySet())) {
-            // Two halves that narrower hosts cover leave no address to the range that they make up.
-            AddressRange half = range;
-            while (half.prefixLength() > 0
-                    && (named.containsKey(half.otherHalf()) || covered.contains(half.otherHalf()))) {
-                half = half.widenedTo(half.prefixLength() - 1);
-                covered.add(half);
-            }
-        }
-        boolean coversAll = Stream.of(AddressRange.IPV4_BITS, AddressRange.IPV6_BITS)
-                .map(AddressRange::all)
-                .allMatch(all -> named.containsKey(all) || covered.contains(all));
-        named.keySet().removeAll(covered);
-        return Stream.concat(coversAll ? Stream.empty() : Stream.of(Acl.WILDCARD), named.values().stream())
-                .toList();
-    }
-
     /** Returns the addresses that a host matches. Empty for {@code *} too. */
-    private static Optional<AddressRange> addressesOf(String host) {
+    static Optional<AddressRange> addressesOf(String host) {
         String address = canonical(host);
         return CLIENT_ADDRESS.matcher(address).matches() ? AddressRange.ofAddress(address) : AddressRange.parse(host);
     }

@@ -1,5 +1,6 @@
 package io.ottla.controller.access;
 
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -9,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.WeakHashMap;
 
 /**
  * The groups that a client's token names, such as {@code payments}. An ACL for {@code Group:payments} applies to each
@@ -26,10 +28,18 @@ public final class UserGroups {
     /** The longest name of a group, which may be a whole name from LDAP. */
     public static final int NAME_CHARS_MAX = 512;
 
+    /** A text in a list, without its characters. */
+    private static final int NAME_BYTES = 48;
+
+    /** All logins with the same groups share one object, for as long as any of them keeps it. */
+    private static final Map<UserGroups, WeakReference<UserGroups>> SHARED =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
     /** Sorted, and each name once. */
     private final List<String> names;
 
     private final String fingerprint;
+    private final long heapBytes;
 
     /** The last result of {@link #namedIn}. A request for all topics asks once for each topic. */
     private volatile Named named = new Named(Map.of(), List.of());
@@ -39,11 +49,26 @@ public final class UserGroups {
     private UserGroups(List<String> names, String fingerprint) {
         this.names = names;
         this.fingerprint = fingerprint;
+        long bytes = 0;
+        for (String name : names) {
+            bytes += NAME_BYTES + 2L * name.length();
+        }
+        this.heapBytes = bytes;
     }
 
     public static UserGroups of(Collection<String> given) {
         List<String> names = List.copyOf(new TreeSet<>(given));
-        return names.isEmpty() ? NONE : new UserGroups(names, fingerprintOf(names));
+        if (names.isEmpty()) {
+            return NONE;
+        }
+        UserGroups made = new UserGroups(names, fingerprintOf(names));
+        while (true) {
+            // The map forgets an object together with its reference, so the next round finds none.
+            UserGroups shared = SHARED.computeIfAbsent(made, WeakReference::new).get();
+            if (shared != null) {
+                return shared;
+            }
+        }
     }
 
     private static String fingerprintOf(List<String> names) {
@@ -69,6 +94,10 @@ public final class UserGroups {
         return names.isEmpty();
     }
 
+    public long heapBytes() {
+        return heapBytes;
+    }
+
     /** A short text that only the same groups have. A cache keeps it in place of the names. */
     public String fingerprint() {
         return fingerprint;
@@ -76,8 +105,16 @@ public final class UserGroups {
 
     /** Tells if a principal, such as {@code Group:payments}, is one of these groups. */
     boolean include(String principal) {
-        return principal.startsWith(PREFIX)
-                && Collections.binarySearch(names, principal.substring(PREFIX.length())) >= 0;
+        if (!principal.startsWith(PREFIX)) {
+            return false;
+        }
+        String name = principal.substring(PREFIX.length());
+        return Collections.binarySearch(names, name) >= 0 || Collections.binarySearch(names, "/" + name) >= 0;
+    }
+
+    /** Keycloak names a group by its path, such as {@code /payments}. A principal may leave the first slash out. */
+    private static List<String> principalsOf(String name) {
+        return name.startsWith("/") ? List.of(PREFIX + name, PREFIX + name.substring(1)) : List.of(PREFIX + name);
     }
 
     /**
@@ -95,7 +132,7 @@ public final class UserGroups {
             last = new Named(
                     inAcls,
                     names.stream()
-                            .map(name -> PREFIX + name)
+                            .flatMap(name -> principalsOf(name).stream())
                             .filter(inAcls::containsKey)
                             .toList());
             named = last;

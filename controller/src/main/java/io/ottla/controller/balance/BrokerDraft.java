@@ -1,15 +1,18 @@
 package io.ottla.controller.balance;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -21,13 +24,20 @@ final class BrokerDraft {
     /** A choice among more replicas is hardly better, and makes large clusters slow to plan. */
     private static final int CANDIDATES_MAX = 24;
 
+    private static final Comparator<PartitionDraft> SMALLEST_FIRST =
+            Comparator.comparingLong(PartitionDraft::bytes).thenComparing(PartitionDraft::name);
+
     private final Layout.Broker broker;
     private final int rackNumber;
     private final SequencedSet<PartitionDraft> held = new LinkedHashSet<>();
+    /** The same replicas. Empty until a swap needs them. */
+    private final NavigableSet<PartitionDraft> bySize = new TreeSet<>(SMALLEST_FIRST);
+
     /** The numbers of the racks to which none of its replicas may move, as far as that has been found out. */
     private final Set<Integer> barredRacks = new HashSet<>();
 
     private final Map<String, Integer> replicasByTopic = new HashMap<>();
+    private boolean isSorted;
     private long bytes;
     private long copiedBytes;
     /** The bytes per second of the partitions that it leads. */
@@ -122,12 +132,16 @@ final class BrokerDraft {
 
     void add(PartitionDraft partition) {
         held.addLast(partition);
+        if (isSorted) {
+            bySize.add(partition);
+        }
         forgetBarredRacks();
         count(partition, 1);
     }
 
     void remove(PartitionDraft partition) {
         held.remove(partition);
+        bySize.remove(partition);
         count(partition, -1);
     }
 
@@ -164,5 +178,14 @@ final class BrokerDraft {
 
     Stream<PartitionDraft> partitions() {
         return held.stream();
+    }
+
+    /** A view, which follows the later moves. */
+    NavigableSet<PartitionDraft> smallestFirst() {
+        if (!isSorted) {
+            isSorted = true;
+            bySize.addAll(held);
+        }
+        return Collections.unmodifiableNavigableSet(bySize);
     }
 }

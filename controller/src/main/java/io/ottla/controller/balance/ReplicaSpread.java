@@ -20,8 +20,6 @@ final class ReplicaSpread {
     /** The gap between small brokers is measured against this size. */
     private static final long BROKER_BYTES_MIN = 5_000_000_000L;
 
-    private static final long SWAP_GAIN_BYTES_MIN = 100_000_000;
-
     private final List<BrokerDraft> brokers;
 
     ReplicaSpread(List<BrokerDraft> brokers) {
@@ -57,11 +55,17 @@ final class ReplicaSpread {
     }
 
     private boolean evenBytes() {
-        boolean hasBegun = pass(BrokerDraft::bytes, (from, to) -> swap(from, to, GAP_SHARE_TO_BEGIN));
+        boolean hasBegun = swapAbove(GAP_SHARE_TO_BEGIN);
         if (hasBegun) {
-            pass(BrokerDraft::bytes, (from, to) -> swap(from, to, GAP_SHARE_TO_END));
+            swapAbove(GAP_SHARE_TO_END);
         }
         return hasBegun;
+    }
+
+    private boolean swapAbove(double gapShare) {
+        ByteSwaps swaps = new ByteSwaps();
+        return pass(
+                BrokerDraft::bytes, (from, to) -> isWider(from.bytes(), to.bytes(), gapShare) && swaps.swap(from, to));
     }
 
     /** Lets the fullest broker give to the emptiest, until each pair has failed once. Returns true after any change. */
@@ -98,33 +102,5 @@ final class ReplicaSpread {
                         .thenComparingLong(each -> Math.abs(each.bytes() - idealBytes)));
         best.ifPresent(partition -> partition.move(from, to));
         return best.isPresent();
-    }
-
-    /** Exchanges a large replica for the taker's smallest. */
-    private static boolean swap(BrokerDraft from, BrokerDraft to, double gapShare) {
-        long gap = from.bytes() - to.bytes();
-        if (!isWider(from.bytes(), to.bytes(), gapShare) || !from.mayGiveToRackOf(to) || !to.mayGiveToRackOf(from)) {
-            return false;
-        }
-        Optional<PartitionDraft> small = smallestMovable(to, from);
-        if (small.isEmpty()) {
-            return false;
-        }
-        ToLongFunction<PartitionDraft> gapAfter =
-                each -> Math.abs(gap - 2 * (each.bytes() - small.get().bytes()));
-        Optional<PartitionDraft> large = from.candidates(each ->
-                        gapAfter.applyAsLong(each) <= gap - SWAP_GAIN_BYTES_MIN && each.mayMoveWithTraffic(from, to))
-                .min(Comparator.comparingLong(gapAfter));
-        large.ifPresent(partition -> {
-            partition.move(from, to);
-            small.get().move(/* from= */ to, /* to= */ from);
-        });
-        return large.isPresent();
-    }
-
-    private static Optional<PartitionDraft> smallestMovable(BrokerDraft giver, BrokerDraft taker) {
-        return giver.partitions()
-                .filter(each -> each.mayMoveWithTraffic(giver, taker))
-                .min(Comparator.comparingLong(PartitionDraft::bytes));
     }
 }

@@ -29,6 +29,15 @@ public record ConfigDescription(
         return new ConfigDescription(name, other, source, readOnly, sensitive, typeId, synonyms);
     }
 
+    /** Puts another value in each layer below the topic. */
+    ConfigDescription withDefault(String other) {
+        List<Synonym> layers = synonyms.stream()
+                .map(each -> each.source == ConfigSource.TOPIC ? each : new Synonym(each.name, other, each.source))
+                .toList();
+        String effective = source == ConfigSource.TOPIC ? value : other;
+        return new ConfigDescription(name, effective, source, readOnly, sensitive, typeId, layers);
+    }
+
     /** The value of the key, or of a synonym, in one layer. */
     public record Synonym(String name, String value, ConfigSource source) {
 

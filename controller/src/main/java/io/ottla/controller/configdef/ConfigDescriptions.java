@@ -100,6 +100,7 @@ public final class ConfigDescriptions {
                         isVisible(key, overrides) || (showsFlush && key.name().equals(OttlaConfigKeys.ACKS_ALL_FLUSH)))
                 .map(key -> {
                     List<ConfigDescription.Synonym> defaults = BrokerConfigs.brokerKeyOfTopic(key.name())
+                            .or(() -> Optional.of(key.name()).filter(OttlaConfigKeys.ACKS_ALL_FLUSH::equals))
                             .map(name -> broker.synonyms(name, key.sensitive()))
                             .orElse(List.of());
                     String value = shown(key, values, overrides);
@@ -122,11 +123,14 @@ public final class ConfigDescriptions {
                 .toList();
     }
 
-    /** Returns the descriptions of a topic's keys with the minimum of {@link AutoMinInSync}, in place of the default. */
+    /**
+     * Returns the descriptions of a topic's keys with the minimum of {@link AutoMinInSync} in place of the defaults. The
+     * synonyms so tell the minimum that would hold without the topic's own.
+     */
     public static List<ConfigDescription> withRaisedMinInSync(List<ConfigDescription> ofTopic) {
         String raised = Integer.toString(AutoMinInSync.RAISED);
         return ofTopic.stream()
-                .map(config -> config.name().equals(AutoMinInSync.KAFKAS_KEY) ? config.withValue(raised) : config)
+                .map(config -> config.name().equals(AutoMinInSync.KAFKAS_KEY) ? config.withDefault(raised) : config)
                 .toList();
     }
 
@@ -136,10 +140,17 @@ public final class ConfigDescriptions {
      * @param overrides the group's own configurations
      */
     public List<ConfigDescription> ofGroup(Map<String, String> overrides) {
+        return ofGroup(overrides, List.of());
+    }
+
+    /** Like {@link #ofGroup(Map)}. A client that names one of Ottla's keys also gets the broker's default for it. */
+    public List<ConfigDescription> ofGroup(Map<String, String> overrides, List<String> named) {
         ConfigValues values = broker.groupValues(overrides);
         Map<String, ConfigDescription.Synonym> ofShares = broker.shareDefaults(overrides);
         return ConfigDefinitions.group().keys().stream()
-                .filter(key -> isVisible(key, overrides) || isSetForBroker(key))
+                .filter(key -> isVisible(key, overrides)
+                        || isSetForBroker(key)
+                        || (ofShares.containsKey(key.name()) && named.contains(key.name())))
                 .map(key -> {
                     List<ConfigDescription.Synonym> defaults = BrokerConfigs.brokerKeyOfGroup(key.name())
                             .map(name -> broker.synonyms(name, key.sensitive()))

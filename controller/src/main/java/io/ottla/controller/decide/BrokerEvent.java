@@ -73,6 +73,14 @@ sealed interface BrokerEvent {
         }
     }
 
+    /** The broker begins a controlled shutdown. Unlike after {@link Goes}, its leaders can still hand over. */
+    record Stops(int brokerId) implements BrokerEvent {
+        @Override
+        public boolean concerns(PartitionRegistration partition) {
+            return partition.hasLeader() && partition.isr().contains(brokerId);
+        }
+    }
+
     /** The broker is removed from the cluster. */
     record Removed(int brokerId) implements BrokerEvent {
         @Override

@@ -48,7 +48,7 @@ final class Fencing {
         if (!broker.inControlledShutdown()) {
             records.add(new VersionedRecord(change(broker).inControlledShutdown(IN_CONTROLLED_SHUTDOWN), 1));
         }
-        records.addAll(updates.brokerGoes(broker.id()).records());
+        records.addAll(updates.brokerStops(broker.id()).records());
         return records;
     }
 

@@ -3,7 +3,6 @@ package io.ottla.controller.decide;
 import io.ottla.controller.decide.election.Elected;
 import io.ottla.controller.decide.election.LeaderChoice;
 import io.ottla.controller.image.AbsentLog;
-import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
@@ -99,7 +98,7 @@ public record PartitionChange(
 
     private PartitionChangeRecord settle() {
         ReplicaList newElr = eligible();
-        Elected elected = choice.elect(succession(), partition.leader(), target.isr(), newElr);
+        Elected elected = choice.elect(target.replicas().replicas(), partition.leader(), target.isr(), newElr);
         PartitionChangeRecord record = new PartitionChangeRecord();
         ReplicaList newIsr = target.isr();
         boolean leaderChanges = elected.leader() != partition.leader();
@@ -134,19 +133,6 @@ public record PartitionChange(
             record.leaderRecoveryState(target.recovery().code());
         }
         return record.unknownTaggedFields(AbsentLog.fieldsOf(target.absentLogs(), partition.absentLogs()));
-    }
-
-    /**
-     * The replicas in the order in which they get the lead. A leader that steps aside passes it on in a circle. Otherwise
-     * the first two replicas could hand it back and forth, while only the third is sound.
-     */
-    private ReplicaList succession() {
-        ReplicaList replicas = target.replicas().replicas();
-        int place = replicas.indexOf(partition.leader());
-        boolean stepsAside = place > 0
-                && !target.isr().contains(partition.leader())
-                && DirectoryIds.LOST.equals(target.directories().apply(partition.leader()));
-        return stepsAside ? replicas.filter(id -> replicas.indexOf(id) > place).union(replicas) : replicas;
     }
 
     private ReplicaList eligible() {

@@ -7,8 +7,10 @@ import io.ottla.controller.decide.election.Election;
 import io.ottla.controller.decide.election.LeaderChoice;
 import io.ottla.controller.decide.election.PartitionId;
 import io.ottla.controller.image.AutoMinInSync;
+import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.DirectoryIds;
+import io.ottla.controller.image.HandOver;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
@@ -87,6 +89,10 @@ public final class PartitionUpdates {
         return isNowhereInSync(brokerId) ? this : after(new BrokerEvent.Goes(brokerId, alsoLost));
     }
 
+    PartitionUpdates brokerStops(int brokerId) {
+        return isNowhereInSync(brokerId) ? this : after(new BrokerEvent.Stops(brokerId));
+    }
+
     PartitionUpdates brokerIsRemoved(int brokerId) {
         return isNowhereInSync(brokerId) ? this : after(new BrokerEvent.Removed(brokerId));
     }
@@ -111,6 +117,9 @@ public final class PartitionUpdates {
                 Optional<PartitionChangeRecord> record = change(event, topic, id);
                 if (endsLead(record, partition)) {
                     record = keepsLeaders ? Optional.empty() : change(event.asLastResort(partition), topic, id);
+                } else if (event instanceof BrokerEvent.Stops && awaitsHandOver(record, partition)) {
+                    record = Optional.of(asking(HandOver.NEXT_LEADER))
+                            .filter(_ -> partition.handOver() != HandOver.NEXT_LEADER);
                 }
                 record.ifPresent(changed -> add(topic, id, changed));
             }
@@ -122,7 +131,7 @@ public final class PartitionUpdates {
         PartitionRegistration partition = topic.partition(partitionId);
         IntPredicate active = id -> id == event.brokerId()
                 ? event.mayLead()
-                : !event.removes(id) && image.nodes().isActive(id);
+                : !event.removes(id) && mayLead(partition).test(id);
         PartitionChange.Target target = PartitionChange.Target.of(partition);
         LeaderChoice choice = choice(electionOf(topic), active, partition, target);
         ReplicaList isr = partition.isr().filter(id -> !event.removes(id));
@@ -132,6 +141,58 @@ public final class PartitionUpdates {
 
     private static boolean endsLead(Optional<PartitionChangeRecord> record, PartitionRegistration partition) {
         return partition.hasLeader() && record.isPresent() && record.get().leader() == PartitionRegistration.NO_LEADER;
+    }
+
+    /** The active brokers, and a stopping leader until its own hand-over. */
+    private IntPredicate mayLead(PartitionRegistration partition) {
+        return id -> image.nodes().isActive(id) || (id == partition.leader() && canHandOver(partition));
+    }
+
+    private boolean canHandOver(PartitionRegistration partition) {
+        BrokerRegistration leader = image.nodes().broker(partition.leader());
+        return leader != null && !leader.fenced() && leader.pausesForHandOvers();
+    }
+
+    /** True if the record passes the lead to another replica, and the leader can prepare for that. */
+    private boolean awaitsHandOver(Optional<PartitionChangeRecord> record, PartitionRegistration partition) {
+        return record.isPresent()
+                && record.get().leader() >= 0
+                && !keepsLeader(record.get(), partition)
+                && canHandOver(partition);
+    }
+
+    private static boolean keepsLeader(PartitionChangeRecord record, PartitionRegistration partition) {
+        return record.leader() == PartitionRegistration.NO_LEADER_CHANGE || record.leader() == partition.leader();
+    }
+
+    private static PartitionChangeRecord asking(HandOver request) {
+        return new PartitionChangeRecord().unknownTaggedFields(request.addTo(List.of()));
+    }
+
+    /** Holds the election that has waited for a {@link HandOver}. Ends the request, even if the leader has to stay. */
+    public void endHandOver(TopicImage topic, int partitionId) {
+        PartitionRegistration partition = topic.partition(partitionId);
+        boolean stops = !image.nodes().isActive(partition.leader());
+        PartitionChange.Target target = PartitionChange.Target.of(partition)
+                .with(stops ? partition.isr().without(partition.leader()) : partition.isr());
+        Election election =
+                stops || partition.handOver() == HandOver.END_OF_MOVE ? electionOf(topic) : Election.PREFERRED;
+        LeaderChoice choice = choice(election, image.nodes()::isActive, partition, target);
+        // The request has made the reports of the RemovalGuard outdated, but only bad news changes its verdict.
+        boolean mayRemove = partition.handOver() == HandOver.END_OF_MOVE
+                ? !input.sessions()
+                        .logs()
+                        .showDamage(
+                                new PartitionId(topic.id(), partitionId),
+                                target.replicas().finished().replicas(),
+                                image)
+                : mayRemove(topic, partitionId, target);
+        write(
+                topic,
+                partitionId,
+                new PartitionChange(partition, target, ReplicaList.EMPTY, choice, rules(topic, partitionId, mayRemove))
+                        .record()
+                        .orElseGet(PartitionChangeRecord::new));
     }
 
     /**
@@ -152,13 +213,16 @@ public final class PartitionUpdates {
 
     /**
      * Elects a leader. The rule {@code election} applies, whatever the topic's own rule says. Returns false if that
-     * changes nothing.
+     * changes nothing. A leader that can is first asked for a {@link HandOver}.
      */
     public boolean elect(TopicImage topic, int partitionId, Election election) {
         PartitionRegistration partition = topic.partition(partitionId);
         PartitionChange.Target target = PartitionChange.Target.of(partition);
-        LeaderChoice choice = choice(election, image.nodes()::isActive, partition, target);
-        return add(topic, partitionId, target, ReplicaList.EMPTY, choice).isPresent();
+        LeaderChoice choice = choice(election, mayLead(partition), partition, target);
+        Optional<PartitionChangeRecord> record = change(topic, partitionId, target, ReplicaList.EMPTY, choice);
+        record.ifPresent(changed ->
+                add(topic, partitionId, awaitsHandOver(record, partition) ? asking(HandOver.NEXT_LEADER) : changed));
+        return record.isPresent();
     }
 
     /**
@@ -193,7 +257,18 @@ public final class PartitionUpdates {
     /** @param doubted replicas that may have lost records, and so leave the eligible leader replicas */
     public Optional<PartitionChangeRecord> alter(
             TopicImage topic, int partitionId, PartitionChange.Target target, ReplicaList doubted) {
-        LeaderChoice choice = choice(electionOf(topic), image.nodes()::isActive, topic.partition(partitionId), target);
+        return alter(topic, partitionId, target, doubted, _ -> true);
+    }
+
+    /** @param isAllowed limits the choice of the leader */
+    public Optional<PartitionChangeRecord> alter(
+            TopicImage topic,
+            int partitionId,
+            PartitionChange.Target target,
+            ReplicaList doubted,
+            IntPredicate isAllowed) {
+        IntPredicate active = isAllowed.and(mayLead(topic.partition(partitionId)));
+        LeaderChoice choice = choice(electionOf(topic), active, topic.partition(partitionId), target);
         return add(topic, partitionId, target, doubted, choice);
     }
 
@@ -295,7 +370,18 @@ public final class PartitionUpdates {
         return record;
     }
 
+    /** Repeats an open request for the next leader. The end of a move is asked for anew, after new reports. */
     private void add(TopicImage topic, int partitionId, PartitionChangeRecord record) {
+        PartitionRegistration partition = topic.partition(partitionId);
+        if (partition.handOver() == HandOver.NEXT_LEADER
+                && keepsLeader(record, partition)
+                && HandOver.in(record.unknownTaggedFields()) == HandOver.NONE) {
+            record.unknownTaggedFields(HandOver.NEXT_LEADER.addTo(record.unknownTaggedFields()));
+        }
+        write(topic, partitionId, record);
+    }
+
+    private void write(TopicImage topic, int partitionId, PartitionChangeRecord record) {
         records.add(new VersionedRecord(
                 record.topicId(topic.id()).partitionId(partitionId), version.partitionRecordVersion()));
     }
@@ -306,12 +392,31 @@ public final class PartitionUpdates {
             PartitionChange.Target target,
             ReplicaList doubted,
             LeaderChoice choice) {
-        PartitionChange.Rules rules = new PartitionChange.Rules(
-                version,
-                image.features().hasEligibleLeaderReplicas(),
-                minIsr(topic, partitionId),
-                mayRemove(topic, partitionId, target));
-        return new PartitionChange(topic.partition(partitionId), target, doubted, choice, rules).record();
+        PartitionRegistration partition = topic.partition(partitionId);
+        boolean mayRemove = mayRemove(topic, partitionId, target);
+        Optional<PartitionChangeRecord> record =
+                new PartitionChange(partition, target, doubted, choice, rules(topic, partitionId, mayRemove)).record();
+        if (!mayRemove
+                || !target.replicas().removing().contains(partition.leader())
+                || !awaitsHandOver(record, partition)) {
+            return record;
+        }
+        Optional<PartitionChangeRecord> unfinished =
+                new PartitionChange(partition, target, doubted, choice, rules(topic, partitionId, false)).record();
+        if (unfinished.isPresent() && !keepsLeader(unfinished.get(), partition)) {
+            return record;
+        }
+        // Only the end of the move would take the lead away.
+        if (partition.isHandingOver()) {
+            return unfinished;
+        }
+        PartitionChangeRecord asking = unfinished.orElseGet(PartitionChangeRecord::new);
+        return Optional.of(asking.unknownTaggedFields(HandOver.END_OF_MOVE.addTo(asking.unknownTaggedFields())));
+    }
+
+    private PartitionChange.Rules rules(TopicImage topic, int partitionId, boolean mayRemove) {
+        return new PartitionChange.Rules(
+                version, image.features().hasEligibleLeaderReplicas(), minIsr(topic, partitionId), mayRemove);
     }
 
     private boolean mayRemove(TopicImage topic, int partitionId, PartitionChange.Target target) {

@@ -16,6 +16,8 @@ public sealed interface SessionChange {
 
         void take(ShuttingDown shuttingDown, long endOffset);
 
+        void take(HandedOver handedOver, long endOffset);
+
         void take(Doubted doubted, long nowMs);
 
         void take(Fenced fenced);
@@ -66,6 +68,14 @@ public sealed interface SessionChange {
      * leaders.
      */
     record ShuttingDown(int brokerId) implements SessionChange {
+        @Override
+        public void passTo(Receiver sessions, long endOffset, long nowMs) {
+            sessions.take(this, endOffset);
+        }
+    }
+
+    /** The broker has lost leads after their hand-overs. If it is shutting down, the others must first learn of that. */
+    record HandedOver(int brokerId) implements SessionChange {
         @Override
         public void passTo(Receiver sessions, long endOffset, long nowMs) {
             sessions.take(this, endOffset);

@@ -203,6 +203,13 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     }
 
     @Override
+    public void take(SessionChange.HandedOver handedOver, long endOffset) {
+        if (shutdownOffset(handedOver.brokerId()).isPresent()) {
+            sessions.get(handedOver.brokerId()).shutdownOffset = OptionalLong.of(endOffset);
+        }
+    }
+
+    @Override
     public void take(SessionChange.Fenced fenced) {
         links.forget(fenced.brokerId());
         BrokerSession session = sessions.get(fenced.brokerId());

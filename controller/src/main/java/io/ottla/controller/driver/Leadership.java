@@ -6,6 +6,7 @@ import io.ottla.controller.decide.BrokerCommand;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.Detours;
 import io.ottla.controller.decide.FenceStaleBroker;
+import io.ottla.controller.decide.election.PartitionId;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import java.util.ArrayDeque;
@@ -50,6 +51,7 @@ final class Leadership {
     private final long noOpIntervalMs;
     private final List<PeriodicCommand<?>> periodic;
     private final LogElections logElections;
+    private final OpenHandOvers handOvers;
     private final Deque<Burst> uncommitted = new ArrayDeque<>();
     private final Backlog backlog = new Backlog();
     private final LeadsFirst leadsFirst = new LeadsFirst();
@@ -85,6 +87,8 @@ final class Leadership {
         this.noOpIntervalMs = noOpIntervalMs;
         this.periodic = periodic;
         this.logElections = new LogElections(sessions.logs());
+        this.handOvers = new OpenHandOvers(sessions.logs(), sessions.timeoutMs());
+        handOvers.takeOver(machine.image().topics(), machine.lastAppendMs());
     }
 
     int epoch() {
@@ -171,6 +175,10 @@ final class Leadership {
         long before = machine.applied();
         open.add(pending);
         machine.execute(pending, nowMs);
+        List<PartitionId> awaited = pending.awaitedHandOvers();
+        if (!awaited.isEmpty()) {
+            handOvers.holdBack(open.removeLast(), awaited);
+        }
         openWork += machine.applied() - before;
     }
 
@@ -180,6 +188,7 @@ final class Leadership {
             long spent = openWork;
             handleLosses(spent, nowMs);
             checkDetours(spent, nowMs);
+            handOvers.takeDue(machine.image(), WORK_MAX, nowMs).ifPresent(command -> execute(command, nowMs));
         }
         for (PeriodicCommand<?> command : periodic) {
             if (command.takeDue(nowMs)) {
@@ -189,6 +198,7 @@ final class Leadership {
         if (logElections.isDue(nowMs)) {
             execute(logElections.take(machine.image(), nowMs), nowMs);
         }
+        open.addAll(handOvers.takeEnded(machine.image().topics()));
         machine.adjustTo(nowMs);
         if (nowMs >= nextNoOpMs()) {
             execute(new AppendNoOp(), nowMs);
@@ -248,6 +258,7 @@ final class Leadership {
 
     void clockWasSet(long byMs) {
         sessions.clockWasSet(byMs);
+        handOvers.clockWasSet(byMs);
         backlog.endPauses(Long.MAX_VALUE);
     }
 
@@ -259,7 +270,7 @@ final class Leadership {
         long nextMs = nextNoOpMs();
         if (uncommittedWork < WORK_MAX) {
             boolean hasWork = backlog.hasReady() || loss.isPresent() || detours.isDue();
-            nextMs = hasWork ? 0 : Math.min(nextMs, sessions.nextExpiryMs());
+            nextMs = hasWork ? 0 : Math.min(nextMs, Math.min(sessions.nextExpiryMs(), handOvers.nextMs()));
         }
         for (PeriodicCommand<?> command : periodic) {
             nextMs = Math.min(nextMs, command.nextMs());
@@ -282,6 +293,7 @@ final class Leadership {
         Optional<ImageDelta> delta = hasRecords ? Optional.of(machine.builder().takeDelta(newest)) : Optional.empty();
         uncommitted.add(new Burst(endOffset, image, delta, open, machine.lastAppendMs(), openWork));
         delta.ifPresent(changes -> detours.changed(changes, image.topics()));
+        delta.ifPresent(changes -> handOvers.changed(changes, machine.lastAppendMs()));
         uncommittedWork += openWork;
         openWork = 0;
         uncommittedCommands += open.size();
@@ -309,6 +321,7 @@ final class Leadership {
     void refuseAll(ApiError error) {
         uncommitted.forEach(burst -> burst.commands().forEach(pending -> pending.refuse(error)));
         open.forEach(pending -> pending.refuse(error));
+        handOvers.takeAll().forEach(pending -> pending.refuse(error));
         backlog.endPauses(Long.MAX_VALUE);
         while (backlog.hasReady()) {
             backlog.remove().refuse(error);

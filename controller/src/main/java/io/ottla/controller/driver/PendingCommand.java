@@ -6,12 +6,17 @@ import io.ottla.controller.decide.BrokerCommand;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
+import io.ottla.controller.decide.election.PartitionId;
 import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.HandOver;
 import io.ottla.controller.image.SortedPartitions;
 import io.ottla.controller.image.TopicsImage;
+import io.ottla.controller.record.VersionedRecord;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.budget.Sender;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.record.metadata.PartitionChangeRecord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -76,6 +81,28 @@ final class PendingCommand<R> {
                     "The controller failed to decide. The error is in the controller's log."));
         }
         return decision;
+    }
+
+    /** The partitions whose hand-overs must end before the reply. Called after {@link #decide}. */
+    List<PartitionId> awaitedHandOvers() {
+        if (!command.awaitsHandOvers() || !(decision instanceof Decision.Accepted<R> accepted)) {
+            return List.of();
+        }
+        List<PartitionId> asked = new ArrayList<>();
+        for (VersionedRecord record : accepted.records()) {
+            if (record.message() instanceof PartitionChangeRecord change
+                    && HandOver.in(change.unknownTaggedFields()) != HandOver.NONE) {
+                asked.add(new PartitionId(change.topicId(), change.partitionId()));
+            }
+        }
+        return List.copyOf(asked);
+    }
+
+    /** Called when the {@link #awaitedHandOvers} have ended. */
+    void handedOver(TopicsImage topics) {
+        if (decision instanceof Decision.Accepted<R> accepted) {
+            decision = Decision.reply(command.afterHandOvers(accepted.reply(), topics));
+        }
     }
 
     /** Turns the decision into a refusal, because it cannot be carried out. {@link #release} sends the refusal. */

@@ -64,9 +64,8 @@ public final class AutoMinInSync {
                 partition.replicas().size() - partition.addingReplicas().size());
     }
 
-    /** Tells if the rule is on, and raises the minimum of all partitions of a topic. */
-    public static boolean raisesAll(ClusterImage image, TopicImage topic) {
-        Map<String, String> own = image.configs().ofTopic(topic.name());
-        return isOn(image) && topic.partitions().values().stream().allMatch(partition -> raises(own, partition));
+    /** Tells if the rule is on, and would raise the minimum of all partitions of a topic that has none of its own. */
+    public static boolean raisesDefault(ClusterImage image, TopicImage topic) {
+        return isOn(image) && topic.partitions().values().stream().allMatch(partition -> raises(Map.of(), partition));
     }
 }

@@ -56,6 +56,9 @@ public record BrokerRegistration(
     /** The feature by which a broker says that it {@link #notesAbsentLogs}, in the same way. */
     public static final String ABSENT_LOGS_FEATURE = "ottla.absent.logs";
 
+    /** The feature by which a broker says that it {@link #pausesForHandOvers}, in the same way. */
+    public static final String HAND_OVER_FEATURE = "ottla.hand.over";
+
     private static final byte UNFENCE = -1;
     private static final byte FENCE = 1;
 
@@ -185,6 +188,11 @@ public record BrokerRegistration(
     /** Tells if the broker, as a leader, proposes and obeys each {@link AbsentLog}. */
     public boolean notesAbsentLogs() {
         return features.containsKey(ABSENT_LOGS_FEATURE);
+    }
+
+    /** Tells if the broker, as a leader, answers each {@link HandOver}. */
+    public boolean pausesForHandOvers() {
+        return features.containsKey(HAND_OVER_FEATURE);
     }
 
     /** Tells if the broker stores up to where it has removed tombstones and markers from each log. */

@@ -21,6 +21,7 @@ import java.util.List;
  * @param leaderEpoch rises by one with every change of the leader
  * @param partitionEpoch rises by one with every change of the partition
  * @param absentLogs the notes about replicas that are away or stalled
+ * @param handOver the request to the leader in this partition epoch
  */
 public record PartitionRegistration(
         ReplicaList replicas,
@@ -34,7 +35,8 @@ public record PartitionRegistration(
         LeaderRecoveryState leaderRecoveryState,
         int leaderEpoch,
         int partitionEpoch,
-        List<AbsentLog> absentLogs) {
+        List<AbsentLog> absentLogs,
+        HandOver handOver) {
 
     public static final int NO_LEADER = -1;
     /** In a change record: the leader and the leader epoch stay the same. */
@@ -64,7 +66,8 @@ public record PartitionRegistration(
                 LeaderRecoveryState.RECOVERED,
                 0,
                 0,
-                List.of());
+                List.of(),
+                HandOver.NONE);
     }
 
     static PartitionRegistration of(PartitionRecord record) {
@@ -81,7 +84,8 @@ public record PartitionRegistration(
                 LeaderRecoveryState.of(record.leaderRecoveryState()),
                 record.leaderEpoch(),
                 record.partitionEpoch(),
-                AbsentLog.in(record.unknownTaggedFields(), List.of()));
+                AbsentLog.in(record.unknownTaggedFields(), List.of()),
+                HandOver.in(record.unknownTaggedFields()));
     }
 
     /**
@@ -104,7 +108,8 @@ public record PartitionRegistration(
                 leaderRecoveryState,
                 leaderEpoch,
                 partitionEpoch,
-                absentLogs);
+                absentLogs,
+                handOver);
     }
 
     /** A copy with the change applied. */
@@ -126,7 +131,8 @@ public record PartitionRegistration(
                         : LeaderRecoveryState.of(change.leaderRecoveryState()),
                 leaderChanges ? leaderEpoch + 1 : leaderEpoch,
                 partitionEpoch + 1,
-                AbsentLog.in(change.unknownTaggedFields(), absentLogs));
+                AbsentLog.in(change.unknownTaggedFields(), absentLogs),
+                HandOver.in(change.unknownTaggedFields()));
     }
 
     /** A note ends when its replica is in sync or removed, even by a controller that knows no notes. */
@@ -151,7 +157,7 @@ public record PartitionRegistration(
                 .leaderRecoveryState(leaderRecoveryState.code())
                 .leaderEpoch(leaderEpoch)
                 .partitionEpoch(partitionEpoch)
-                .unknownTaggedFields(AbsentLog.fieldsOf(absentLogs, List.of()));
+                .unknownTaggedFields(handOver.addTo(AbsentLog.fieldsOf(absentLogs, List.of())));
         if (version.hasDirectoryAssignment()) {
             record.directories(directories);
         }
@@ -164,6 +170,11 @@ public record PartitionRegistration(
 
     public boolean hasLeader() {
         return leader != NO_LEADER;
+    }
+
+    /** True while an election waits for the leader to pause its appends. */
+    public boolean isHandingOver() {
+        return handOver != HandOver.NONE;
     }
 
     /** Tells if the first replica leads the partition. */

@@ -43,6 +43,7 @@ public final class FakeSessions implements SessionView {
                     metadataOffsets.put(heard.brokerId(), heard.metadataOffset());
                 }
             }
+            case SessionChange.HandedOver _ -> {}
             case SessionChange.ShuttingDown shuttingDown -> {
                 shutdownOffsets.putIfAbsent(shuttingDown.brokerId(), endOffset);
                 metadataOffsets.remove(shuttingDown.brokerId());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.controller.decide.election.Elected;
 import io.ottla.controller.decide.election.Election;
 import io.ottla.controller.decide.election.LeaderChoice;
+import io.ottla.controller.image.HandOver;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
@@ -57,7 +58,8 @@ final class PartitionChangeTest {
                 LeaderRecoveryState.RECOVERED,
                 7,
                 9,
-                List.of());
+                List.of(),
+                HandOver.NONE);
         var change = new PartitionChange(
                 before,
                 PartitionChange.Target.of(before),
@@ -165,7 +167,8 @@ final class PartitionChangeTest {
                     random.nextInt(4) == 0 ? LeaderRecoveryState.RECOVERING : LeaderRecoveryState.RECOVERED,
                     7,
                     9,
-                    List.of());
+                    List.of(),
+                    HandOver.NONE);
         }
 
         private static ReplicaList list(List<Integer> ids) {

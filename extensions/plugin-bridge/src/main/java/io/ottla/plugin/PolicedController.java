@@ -10,6 +10,7 @@ import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
 import io.ottla.controller.decide.Policy;
 import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.budget.Sender;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -87,6 +88,16 @@ public final class PolicedController implements Controller {
             }
             unseen.add(proposal);
             return Optional.of(UNDECIDED);
+        }
+
+        @Override
+        public boolean awaitsHandOvers() {
+            return command.awaitsHandOvers();
+        }
+
+        @Override
+        public R afterHandOvers(R planned, TopicsImage topics) {
+            return command.afterHandOvers(planned, topics);
         }
 
         @Override

@@ -4,6 +4,8 @@ import io.ottla.broker.cluster.OttlaCluster;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -24,6 +26,7 @@ record BrokerPlan(int brokers, Map<String, String> properties, int port, List<To
             "1");
 
     private static final String SCHEMAS_KEY = "ottla.schemas.listener";
+    private static final String TOPICS_KEY = "ottla.provision.topics";
 
     static final BrokerPlan PLAIN = new BrokerPlan(1, Map.of(), 0, List.of());
 
@@ -63,8 +66,28 @@ record BrokerPlan(int brokers, Map<String, String> properties, int port, List<To
                 Stream.concat(topics.stream(), Stream.of(topic)).toList());
     }
 
+    /** Tells if the first listener has TLS or logins, which the client that creates topics lacks. */
+    private boolean isSecured() {
+        String name = properties.getOrDefault("listeners", "").split(":", -1)[0].strip();
+        String map = properties.getOrDefault("listener.security.protocol.map", name + ":" + name);
+        return Stream.of(map.split(",", -1))
+                .anyMatch(entry -> entry.strip().matches("(?i)" + Pattern.quote(name) + "\\s*:\\s*(SASL_.*|SSL)"));
+    }
+
+    /** Lets the brokers create the topics themselves. */
+    private BrokerPlan withDeclaredTopics() {
+        String declared = Stream.concat(
+                        Stream.ofNullable(properties.get(TOPICS_KEY)),
+                        topics.stream().map(TopicPlan::declaration))
+                .collect(Collectors.joining(","));
+        return new BrokerPlan(brokers, properties, port, List.of()).withProperty(TOPICS_KEY, declared);
+    }
+
     /** Starts the brokers and creates the topics. */
     OttlaCluster start() {
+        if (!topics.isEmpty() && isSecured()) {
+            return withDeclaredTopics().start();
+        }
         List<Integer> ports = IntStream.range(0, brokers)
                 .mapToObj(place -> port == 0 ? 0 : port + place)
                 .toList();

@@ -16,4 +16,9 @@ record TopicPlan(String name, OptionalInt partitions) {
             throw new IllegalArgumentException("\"" + text + "\" is not name or name:partitions", e);
         }
     }
+
+    /** The topic in the form of {@code ottla.provision.topics}. */
+    String declaration() {
+        return partitions.isPresent() ? name + ":" + partitions.getAsInt() : name;
+    }
 }

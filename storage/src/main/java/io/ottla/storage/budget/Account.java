@@ -63,6 +63,16 @@ public final class Account {
         return budget.hasRoomForGrowth(kind, sizeBytes, moreBytes) || budget.admitsToShare(kind, source, moreBytes);
     }
 
+    /**
+     * Like {@link #admitsGrowth}, for the producers of a partition that gets a new one.
+     *
+     * @param earlierMs the time at which the partition has last admitted a producer
+     */
+    public boolean admitsProducer(long sizeBytes, long moreBytes, long producerId, long earlierMs, long nowMs) {
+        return budget.hasRoomForGrowth(kind, sizeBytes, moreBytes)
+                || budget.admitsProducer(source, moreBytes, producerId, earlierMs, nowMs);
+    }
+
     /** Asks for a new thing if {@code sizeBytes} is 0, and for growth otherwise. */
     public boolean admits(long sizeBytes, long moreBytes) {
         return sizeBytes == 0 ? admitsNew(moreBytes) : admitsGrowth(sizeBytes, moreBytes);

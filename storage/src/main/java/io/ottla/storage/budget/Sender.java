@@ -16,6 +16,9 @@ public record Sender(String origin, String clientId) {
     /** A client id can have 32 KB. Its beginning is enough to tell clients apart. */
     private static final int CLIENT_ID_LENGTH_MAX = 200;
 
+    /** A token can name a user with 300 KB, and a sender may outlive its connection. */
+    private static final int USER_LENGTH_MAX = 1_000;
+
     /** In the id of a {@link #family}, this stands for the words that vary. */
     static final String ANY = "*";
 
@@ -25,7 +28,7 @@ public record Sender(String origin, String clientId) {
     }
 
     public static Sender ofUser(String principal) {
-        return new Sender(principal, "");
+        return new Sender(principal.substring(0, Math.min(principal.length(), USER_LENGTH_MAX)), "");
     }
 
     /** A topic's settings decide how many segments it has, so the topic holds them, and no client. */

@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A client that holds little of a kind may go on for both, and for half a reserve more. It gets at most half of
  *       what the others have left, and all clients of an address get seven eighths. So other clients still create
  *       groups while one client creates them without end.
+ *   <li>A few {@link Newcomers} among the producers may go on after a pause, even for the client that has spent all.
  * </ul>
  *
  * <p>State that the node keeps in place of another node raises the limit, by half at most. So a failover takes no room
@@ -62,6 +63,12 @@ public final class StateBudget {
     /** Below this level, the next rise is logged again. */
     private static final int CALM_PERCENT = 70;
 
+    /** {@link Newcomers} may write until producers have spent so many reserves. */
+    private static final int RESERVES_WITH_NEWCOMERS = 3;
+
+    /** With one round of {@link Newcomers} a minute, on one partition, about a reserve lasts for a day. */
+    private static final int RESERVE_BYTES_PER_NEWCOMER = 64 << 10;
+
     private static final StateKind[] KINDS = StateKind.values();
     private static final Logger LOG = LoggerFactory.getLogger(StateBudget.class);
 
@@ -71,6 +78,7 @@ public final class StateBudget {
     private final AtomicLong total = new AtomicLong();
     private final AtomicLong inheritedBytes = new AtomicLong();
     private final Map<StateKind, Counts> counts = new EnumMap<>(StateKind.class);
+    private final Newcomers newcomers;
     private final SpareState spare = new SpareState();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
@@ -93,6 +101,7 @@ public final class StateBudget {
         this.onRefusal = onRefusal;
         this.ownLimitBytes = limitBytes;
         this.reserveBytes = limitBytes / RESERVES_IN_LIMIT;
+        this.newcomers = new Newcomers(reserveBytes / RESERVE_BYTES_PER_NEWCOMER);
         for (StateKind kind : KINDS) {
             counts.put(kind, new Counts(kind));
         }
@@ -128,9 +137,21 @@ public final class StateBudget {
      * @param source null if the request is of no client
      */
     boolean admitsToShare(StateKind kind, Sender.Source source, long bytes) {
-        if (source != null && hasShare(kind, source.sender(), bytes)) {
-            return true;
-        }
+        return hasShare(kind, source, bytes) || refuse(kind, source);
+    }
+
+    /** Like {@link #admitsToShare}, for a new producer. */
+    boolean admitsProducer(Sender.Source source, long bytes, long producerId, long earlierMs, long nowMs) {
+        StateKind kind = StateKind.PRODUCERS;
+        return hasShare(kind, source, bytes)
+                || (spentBytes(kind) + bytes <= RESERVES_WITH_NEWCOMERS * reserveBytes
+                        && usedBytes(kind) + bytes <= ownLimitBytes + RESERVES * reserveBytes
+                        && newcomers.admits(producerId, earlierMs, nowMs))
+                || refuse(kind, source);
+    }
+
+    /** Returns false, so that callers can return the result. */
+    private boolean refuse(StateKind kind, Sender.Source source) {
         onRefusal.accept(kind);
         long count = counts.get(kind).refusals.incrementAndGet();
         // A flood gets a line each time that it has doubled.
@@ -141,7 +162,11 @@ public final class StateBudget {
         return false;
     }
 
-    private boolean hasShare(StateKind kind, Sender sender, long bytes) {
+    private boolean hasShare(StateKind kind, Sender.Source source, long bytes) {
+        if (source == null) {
+            return false;
+        }
+        Sender sender = source.sender();
         long limitBytes = limitBytes();
         long spentBytes = spentBytes(kind);
         // Stored state counts here too. Otherwise, each restart would give a flood a whole share again.
@@ -238,6 +263,7 @@ public final class StateBudget {
             }
         } else if (hasWarned.get() && now < limitBytes / 100 * CALM_PERCENT) {
             hasWarned.set(false);
+            newcomers.calmDown();
             counts.values().forEach(each -> each.refusals.set(0));
         }
     }

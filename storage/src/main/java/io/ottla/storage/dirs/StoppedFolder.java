@@ -14,11 +14,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * An operator's changes to the data folder of a stopped node. The folder is locked until {@link #close}. Each change is
@@ -77,28 +80,37 @@ public final class StoppedFolder implements AutoCloseable {
     }
 
     /**
-     * Takes the damage of one log out of the ledger, and marks the log as unsure. The next start takes the log's
-     * segments as they are. False if no damage was noted.
+     * Takes the damage of some logs out of the ledger, and marks them as unsure. The next start takes their segments as
+     * they are. Returns the partitions for which damage was noted.
      */
-    public boolean forgetDamage(TopicPartition partition) throws IOException {
-        dropList(folderOf(partition));
+    public Set<TopicPartition> forgetDamage(Collection<TopicPartition> partitions) throws IOException {
+        for (TopicPartition partition : partitions) {
+            dropList(folderOf(partition));
+        }
         Optional<FolderLedger> ledger = FolderLedger.read(disk, path);
-        Optional<FolderLedger.Key> key = PartitionMetadata.read(disk, folderOf(partition))
-                .map(topicId -> new FolderLedger.Key(topicId, partition.partition()));
-        if (ledger.isEmpty() || key.isEmpty()) {
-            return false;
+        Set<TopicPartition> damaged = new TreeSet<>();
+        if (ledger.isEmpty()) {
+            return damaged;
         }
         Map<FolderLedger.Key, LogCondition> logs =
                 new LinkedHashMap<>(ledger.get().logs());
-        LogCondition before = logs.getOrDefault(key.get(), LogCondition.SOUND);
-        logs.put(key.get(), new LogCondition(before.trust(), List.of()).atMost(LogTrust.UNSURE));
+        for (TopicPartition partition : partitions) {
+            PartitionMetadata.read(disk, folderOf(partition)).ifPresent(topicId -> {
+                var key = new FolderLedger.Key(topicId, partition.partition());
+                LogCondition before = logs.getOrDefault(key, LogCondition.SOUND);
+                logs.put(key, new LogCondition(before.trust(), List.of()).atMost(LogTrust.UNSURE));
+                if (!before.damage().isEmpty()) {
+                    damaged.add(partition);
+                }
+            });
+        }
         new FolderLedger(
                         ledger.get().previousRun(),
                         ledger.get().run(),
                         ledger.get().isClosed(),
                         logs)
                 .write(disk, path);
-        return !before.damage().isEmpty();
+        return damaged;
     }
 
     private void dropList(Path log) throws IOException {
@@ -131,11 +143,18 @@ public final class StoppedFolder implements AutoCloseable {
         return stray;
     }
 
-    /** Makes a stray log that of a partition without one. A log of another topic must {@linkplain StrayLog#forgetTopic forget that} first. */
-    public void adopt(Path stray, TopicPartition partition) throws IOException {
+    /** Takes partitions without a log out of the checkpoints, so that no adopted log gets the offsets of a former one. */
+    public void forgetOffsets(Collection<TopicPartition> partitions) throws IOException {
         for (OffsetCheckpoint checkpoint : OFFSETS_OF_ONE_LOG) {
-            forget(checkpoint, partition);
+            forget(checkpoint, Set.copyOf(partitions));
         }
+    }
+
+    /**
+     * Makes a stray log that of a partition without one, after {@link #forgetOffsets}. A log of another topic must
+     * {@linkplain StrayLog#forgetTopic forget that} first.
+     */
+    public void adopt(Path stray, TopicPartition partition) throws IOException {
         // Kafka may have changed the log after its list was written.
         dropList(stray);
         RebuildFile.reveal(disk, stray);
@@ -143,11 +162,11 @@ public final class StoppedFolder implements AutoCloseable {
         disk.forceDirectory(path);
     }
 
-    private void forget(OffsetCheckpoint checkpoint, TopicPartition partition) throws IOException {
+    private void forget(OffsetCheckpoint checkpoint, Set<TopicPartition> partitions) throws IOException {
         Path file = path.resolve(checkpoint.fileName());
         Map<TopicPartition, Long> offsets =
                 AtomicFile.read(disk, file).flatMap(StoppedFolder::offsetsIn).orElseGet(TreeMap::new);
-        if (offsets.remove(partition) != null) {
+        if (offsets.keySet().removeIf(partitions::contains)) {
             CheckpointText.Lines lines = OffsetCheckpoint.linesOf(offsets);
             if (checkpoint == OffsetCheckpoint.LOG_START_OFFSET) {
                 lines.seal();

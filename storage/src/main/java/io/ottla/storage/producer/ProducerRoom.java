@@ -14,13 +14,21 @@ public final class ProducerRoom {
     /** Null until a client has added a producer. */
     private Stake stake;
 
+    private long nowMs;
+    private long admittedMs;
+
     ProducerRoom() {}
 
     /** Charges new producers to a client, until {@link #endCharging}. */
-    public void chargeTo(Sender.Source client) {
+    public void chargeTo(Sender.Source client, long timeMs) {
+        noteTime(timeMs);
         if (account != null) {
             account.chargeTo(client);
         }
+    }
+
+    void noteTime(long timeMs) {
+        nowMs = timeMs;
     }
 
     public void endCharging() {
@@ -53,11 +61,12 @@ public final class ProducerRoom {
      * Asks for a new producer, and charges it to the client. The table is the thing that grows, so a flood of producers
      * on one partition leaves the reserve to the other partitions.
      */
-    boolean admits(long tableBytes, long producerBytes) {
+    boolean admits(long producerId, long tableBytes, long producerBytes) {
         if (account == null) {
             return true;
         }
-        boolean isAdmitted = account.admitsGrowth(tableBytes, producerBytes);
+        boolean isAdmitted = account.admitsProducer(tableBytes, producerBytes, producerId, admittedMs, nowMs);
+        admittedMs = isAdmitted ? nowMs : admittedMs;
         if (isAdmitted && account.hasSender()) {
             stake = stake == null ? new Stake(tableBytes) : stake;
             stake.add(account, producerBytes);

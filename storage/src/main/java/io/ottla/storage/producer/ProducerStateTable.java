@@ -88,7 +88,9 @@ public final class ProducerStateTable {
 
     /** True for a new producer for which the budget has no room. */
     private boolean isOverBudget(ProducerState known, long producerId) {
-        return known == null && verifications.find(producerId) == null && !room.admits(heapBytes(), PRODUCER_BYTES);
+        return known == null
+                && verifications.find(producerId) == null
+                && !room.admits(producerId, heapBytes(), PRODUCER_BYTES);
     }
 
     // Appends.
@@ -256,6 +258,7 @@ public final class ProducerStateTable {
         if (isOpen(known, request.producerEpoch())) {
             return new Verification.NotNeeded();
         }
+        room.noteTime(nowMs);
         if (isOverBudget(known, request.producerId())) {
             return new Verification.Refused(ErrorCode.POLICY_VIOLATION, room.refusal());
         }

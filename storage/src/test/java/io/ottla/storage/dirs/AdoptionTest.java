@@ -7,6 +7,7 @@ import io.ottla.storage.checkpoint.CheckpointText;
 import io.ottla.wire.io.Uuid;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ class AdoptionTest {
         Path stray = dir.path().resolve(PartitionFolder.strayNameOf(ADOPTED, new Uuid(1, 1)));
         bed.disk.createFolders(stray);
         try (StoppedFolder stopped = StoppedFolder.lock(bed.disk, dir.path()).orElseThrow()) {
+            stopped.forgetOffsets(List.of(ADOPTED));
             stopped.adopt(stray, ADOPTED);
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ class UnusedRebuildTest {
             Path stray = stopped.setAside(PARTITION, new Uuid(1, 1));
             assertThat(bed.disk.list(stray)).containsExactly(REBUILD + ".unused");
 
+            stopped.forgetOffsets(List.of(PARTITION));
             stopped.adopt(stray, PARTITION);
         }
 

@@ -252,6 +252,13 @@ class TieredLogTest {
     }
 
     @Test
+    void anUploadWaitsAtADoubtedGap() {
+        bed.log.health().doubt(List.of(new OffsetRange(1, 2)));
+        assertThat(bed.log.tier().upload(1)).isEmpty();
+        assertThat(bed.log.tier().upload(0)).isPresent();
+    }
+
+    @Test
     void anUploadFindsDamage() throws IOException {
         assertThat(bed.log.tier().upload(3).orElseThrow().check().transactionIndex())
                 .isEqualTo(file(3, SegmentFileName.Kind.TRANSACTION_INDEX));

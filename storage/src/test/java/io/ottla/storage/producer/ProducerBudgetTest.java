@@ -4,6 +4,7 @@ import static io.ottla.storage.producer.ProducerTestBed.assertAccepted;
 import static io.ottla.storage.producer.ProducerTestBed.assertRejected;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.budget.Sender;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.api.ErrorCode;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ class ProducerBudgetTest {
     }
 
     private void fill() {
+        bed.table.room().noteTime(bed.nowMs);
         for (long producerId = 0; producerId < NEW_PRODUCER; producerId++) {
             var records = bed.records(producerId, 0, 0, 1, false);
             if (bed.table.decide(records, AppendOrigin.CLIENT) instanceof AppendVerdict.Rejected) {
@@ -41,6 +43,53 @@ class ProducerBudgetTest {
                 .isInstanceOf(Verification.Refused.class);
         assertAccepted(bed.append(1, 0, 1, 1));
         assertAccepted(bed.append(2, 1, 0, 1));
+    }
+
+    private boolean admits(long producerId) {
+        bed.table.room().chargeTo(() -> Sender.ofUser("User:shop"), bed.nowMs);
+        var records = bed.records(producerId, 0, 0, 1, false);
+        boolean isAdmitted = bed.table.decide(records, AppendOrigin.CLIENT) instanceof AppendVerdict.Accepted;
+        if (isAdmitted) {
+            bed.table.append(records);
+        }
+        return isAdmitted;
+    }
+
+    /** Returns the number of admitted producers. */
+    private long leak(long firstId, int count, long everyMs) {
+        long admitted = 0;
+        for (long producerId = firstId; producerId < firstId + count; producerId++) {
+            bed.nowMs += everyMs;
+            admitted += admits(producerId) ? 1 : 0;
+        }
+        return admitted;
+    }
+
+    @Test
+    void aLeakStaysRefusedAndItsCorrectionIsServedAfterAPause() {
+        leak(0, 10_000, 1);
+        assertThat(leak(10_000, 1_000, 500)).isZero();
+
+        // The tries of one producer do not prolong the pause.
+        assertThat(admits(NEW_PRODUCER)).isFalse();
+        bed.nowMs += 500;
+        assertThat(admits(NEW_PRODUCER)).isFalse();
+        bed.nowMs += 500;
+
+        assertThat(admits(NEW_PRODUCER)).isTrue();
+        assertThat(bed.table.verify(new VerificationRequest(NEW_PRODUCER + 1, (short) 0, 0, true), bed.nowMs))
+                .isInstanceOf(Verification.Needed.class);
+        assertThat(bed.append(0, 0, 0, 1)).isInstanceOf(AppendVerdict.Duplicate.class);
+    }
+
+    @Test
+    void aLeakThatWaitsBetweenItsProducersLeavesRoomForItsCorrection() {
+        leak(0, 10_000, 1);
+
+        assertThat(leak(10_000, 10_000, 5_000)).isLessThan(200);
+
+        bed.nowMs += 60_000;
+        assertThat(admits(NEW_PRODUCER)).isTrue();
     }
 
     @Test

@@ -66,6 +66,10 @@ public final class PrivateTags {
     @CarriedBy(AssignReplicasToDirsRequest.PartitionData.class)
     public static final int ASIDE_EPOCH = 15_000;
 
+    /** Names the replicas for which a leader steps aside. */
+    @CarriedBy(AssignReplicasToDirsRequest.PartitionData.class)
+    public static final int SUCCESSORS = 15_001;
+
     /** Names the brokers that the sender cannot reach. */
     @CarriedBy(BrokerHeartbeatRequest.class)
     public static final int UNREACHED = 15_002;
@@ -93,6 +97,10 @@ public final class PrivateTags {
     /** Tells another broker that the sender's disk hangs. */
     @CarriedBy(DescribeClusterRequest.class)
     public static final int HANG_NOTICE = 15_001;
+
+    /** Responds to a {@link #HANG_NOTICE} that the receiver's disks may hang too. */
+    @CarriedBy(DescribeClusterResponse.class)
+    public static final int DISKS_IN_DOUBT = 15_001;
 
     /** Asks a broker about mirrors. */
     @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
@@ -167,6 +175,10 @@ public final class PrivateTags {
     @CarriedBy(FetchResponse.PartitionData.class)
     public static final int ARRIVALS = 15_004;
 
+    /** Tells a leader how well its follower could lead. */
+    @CarriedBy(FetchResponse.PartitionData.class)
+    public static final int FITNESS = 15_005;
+
     /** Leaves out the groups that Kafka would have deleted by now, since their offsets have been idle for so long. */
     @CarriedBy(ListGroupsRequest.class)
     public static final int NOT_ABANDONED = 15_000;
@@ -210,6 +222,10 @@ public final class PrivateTags {
     /** Tells how far the logs of a partition's absent replicas may reach. */
     @CarriedBy({AlterPartitionRequest.PartitionData.class, PartitionRecord.class, PartitionChangeRecord.class})
     public static final int ABSENT_LOGS = 15_000;
+
+    /** Asks a partition's leader to pause its appends before an election. */
+    @CarriedBy({PartitionRecord.class, PartitionChangeRecord.class})
+    public static final int HAND_OVER = 15_001;
 
     /** Names the rack of a controller that is not also a broker. */
     @CarriedBy({

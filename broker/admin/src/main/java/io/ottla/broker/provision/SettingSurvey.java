@@ -53,9 +53,9 @@ public record SettingSurvey(BrokerCalls brokers) {
             Map<String, String> values =
                     described(ConfigResource.topic(present.name())).values();
             if (wanted.configs().containsKey(OttlaConfigKeys.ACKS_ALL_FLUSH)) {
-                Survey.inheritedFlushes(brokers, List.of(present.name()))
+                Survey.ottlasDefaults(brokers, List.of(present.name()))
                         .values()
-                        .forEach(values::putAll);
+                        .forEach(defaults -> defaults.forEach(values::putIfAbsent));
             }
             values.keySet().retainAll(wanted.configs().keySet());
             // A topic lists Ottla's own keys only where they are set.
@@ -127,9 +127,11 @@ public record SettingSurvey(BrokerCalls brokers) {
                                 .map(Problem::text)
                                 .toList();
             case GROUP -> {
-                Configs.Described all = described(resource);
+                Configs.Described all = LastingException.check(
+                        "read the settings of " + resource.name(), Configs.withSynonyms(brokers, resource));
                 Map<String, String> after = all.values(entry -> all.isOwn(entry) && !unset.contains(entry.name()));
                 after.putAll(set);
+                all.inherited().forEach(after::putIfAbsent);
                 yield SettingHarms.inGroup(resource.name(), all.values(all::isOwn), after);
             }
             case BROKER -> harmsInDefaults(resource, set, unset);

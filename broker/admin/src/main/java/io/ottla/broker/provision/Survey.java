@@ -28,6 +28,7 @@ import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.configdef.InvalidConfigException;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.decide.TopicNames;
+import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.image.ClientQuotasImage.Entity;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ScramMechanism;
@@ -199,7 +200,7 @@ public final class Survey {
     }
 
     private Export exportWith(
-            Map<String, Map<String, String>> groups,
+            Map<String, Found.Group> groups,
             List<Acl> acls,
             Map<Entity, Map<String, Double>> quotas,
             Consumer<String> hidden)
@@ -263,13 +264,13 @@ public final class Survey {
                 ConfigResource.Type.TOPIC,
                 topics.stream().map(MetadataResponseTopic::name).toList(),
                 acceptsDenial);
-        var flushes = inheritedFlushes(
+        var defaults = ottlasDefaults(
                 brokers, topics.stream().map(MetadataResponseTopic::name).toList());
         Map<String, Found.Topic> found = new TreeMap<>();
         for (MetadataResponseTopic topic : topics) {
             Configs.Described all = settings.get(topic.name());
             var inherited = all.values(entry -> !all.isOwn(entry) && Found.GUARDED_KEYS.contains(entry.name()));
-            inherited.putAll(flushes.getOrDefault(topic.name(), Map.of()));
+            inherited.putAll(defaults.getOrDefault(topic.name(), Map.of()));
             found.put(
                     topic.name(),
                     new Found.Topic(
@@ -278,14 +279,17 @@ public final class Survey {
         return Collections.unmodifiableMap(found);
     }
 
-    /** A topic tells the brokers' value of this key only to a client that names the key. */
-    static Map<String, Map<String, String>> inheritedFlushes(BrokerCalls brokers, List<String> topics)
+    /**
+     * Asks the topics for the defaults that a broker's description lacks: the minimum follows a topic's replicas, and
+     * the fsync is told only to a client that names its key.
+     */
+    static Map<String, Map<String, String>> ottlasDefaults(BrokerCalls brokers, List<String> topics)
             throws IOException {
         Map<String, Map<String, String>> inherited = new HashMap<>();
         var resources = topics.stream().map(ConfigResource::topic).toList();
-        for (var reply : Configs.describe(brokers, resources, List.of(OttlaConfigKeys.ACKS_ALL_FLUSH))) {
-            Configs.Described told = reply.value();
-            inherited.put(told.resource().name(), told.values(entry -> !told.isOwn(entry)));
+        var keys = List.of(OttlaConfigKeys.ACKS_ALL_FLUSH, AutoMinInSync.KAFKAS_KEY);
+        for (var reply : Configs.withSynonyms(brokers, resources, keys)) {
+            inherited.put(reply.value().resource().name(), reply.value().inherited());
         }
         return inherited;
     }
@@ -339,11 +343,10 @@ public final class Survey {
                 .anyMatch(api -> api.apiKey() == ApiKey.LIST_CONFIG_RESOURCES.id() && api.maxVersion() >= 1);
     }
 
-    private Map<String, Map<String, String>> groups(List<String> ids, Predicate<String> acceptsDenial)
-            throws IOException {
-        Map<String, Map<String, String>> groups = new TreeMap<>();
+    private Map<String, Found.Group> groups(List<String> ids, Predicate<String> acceptsDenial) throws IOException {
+        Map<String, Found.Group> groups = new TreeMap<>();
         settings(ConfigResource.Type.GROUP, ids, acceptsDenial)
-                .forEach((id, all) -> groups.put(id, all.values(all::isOwn)));
+                .forEach((id, all) -> groups.put(id, new Found.Group(all.values(all::isOwn), all.inherited())));
         return groups;
     }
 
@@ -353,7 +356,10 @@ public final class Survey {
         var resources =
                 names.stream().map(name -> new ConfigResource(type, name)).toList();
         Map<String, Configs.Described> settings = new HashMap<>();
-        for (Reply<Configs.Described> reply : Configs.describe(brokers, resources, null)) {
+        var replies = type == ConfigResource.Type.GROUP
+                ? Configs.withSynonyms(brokers, resources, null)
+                : Configs.describe(brokers, resources, null);
+        for (Reply<Configs.Described> reply : replies) {
             String name = reply.value().resource().name();
             boolean isHidden = DENIALS.contains(reply.error()) && acceptsDenial.test(name);
             settings.put(name, isHidden ? reply.value() : valueOf(reply, "the settings of " + name));

@@ -64,14 +64,14 @@ final class ModelCluster {
 
     Found found() {
         Map<String, Found.Topic> topics = new TreeMap<>();
-        Map<String, Map<String, String>> groups = new TreeMap<>();
+        Map<String, Found.Group> groups = new TreeMap<>();
         configs.forEach((resource, own) -> {
             if (resource.type() == ConfigResource.Type.TOPIC) {
                 topics.put(
                         resource.name(),
                         new Found.Topic(partitions.get(resource.name()), new TreeSet<>(Set.of(1)), own, Map.of()));
             } else {
-                groups.put(resource.name(), own);
+                groups.put(resource.name(), new Found.Group(own, Map.of()));
             }
         });
         return new Found(topics, Map.of(), groups, List.copyOf(acls), quotas, Map.of());

@@ -1,5 +1,6 @@
 package io.ottla.broker.config;
 
+import io.ottla.broker.security.oauth.JwtRules;
 import java.util.Optional;
 
 /**
@@ -21,5 +22,12 @@ public record Listener(String name, String host, int port, Security security, Op
     @Deprecated
     public Listener(String name, String host, int port, SecurityProtocol protocol, Optional<Endpoint> advertised) {
         this(name, host, port, PreReleaseViews.security(protocol), advertised);
+    }
+
+    /** The claims that a token must have. Empty if the listener takes no tokens, or a plug-in checks them. */
+    public Optional<JwtRules> tokenRules() {
+        return security instanceof Security.Sasl sasl && sasl.logins().tokens().isPresent()
+                ? Optional.of(sasl.logins().tokens().get().rules())
+                : Optional.empty();
     }
 }

@@ -20,8 +20,10 @@ record LogReportWiring(Node node, PartitionService service) implements BrokerPar
                     service.views().current().incarnationId());
             cluster.controller().addListener(reporter);
             for (Shard shard : partitions.shards()) {
-                shard.sendEvenIfFull(
-                        turn -> partitions.tableOf(shard).failures().onStalledCopy(reporter::reportStalled));
+                shard.sendEvenIfFull(turn -> {
+                    partitions.tableOf(shard).failures().onStalledCopy(reporter::reportStalled);
+                    partitions.tableOf(shard).handOvers().reportBy(reporter::reportHandedOver);
+                });
             }
         }
     }

@@ -157,7 +157,8 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
                         settings.node().rack(),
                         registered.ids(),
                         partitions.ledgers().doubtsCleanStop() ? OptionalLong.empty() : registered.cleanShutdownEpoch())
-                .withDefaultsOf(partitions.views().current().fileConfigs());
+                .withDefaultsOf(partitions.views().current().fileConfigs())
+                .pausingForHandOvers();
         return partitions.ignoresCase() ? facts.ignoringCase() : facts;
     }
 

@@ -114,6 +114,12 @@ public final class NodeStart {
 
     static <T> T onRealMachine(Settings settings, Consumer<Throwable> onFatal, Function<Machine, T> start) {
         try {
+            for (Listener listener : settings.network().listeners()) {
+                if (listener.security() instanceof Security.Sasl) {
+                    OldClientLogins.enable();
+                    break;
+                }
+            }
             return start.apply(new RealMachine(StallWiring.isNeeded(settings), onFatal));
         } catch (RuntimeException | Error e) {
             if (settings.storage().deleteOnClose()) {
@@ -313,7 +319,10 @@ public final class NodeStart {
                         .orElseThrow()
                         .logins(broker.network())
                         .map(logins -> new ConsoleEndpoint.Logins(
-                                logins, () -> controller.image().security(), settings.consoleSignOn())),
+                                logins,
+                                () -> controller.image().security(),
+                                settings.consoleSignOn(),
+                                settings.consoleSource().tokenRules())),
                 new OwnFacts(
                         node.metrics(),
                         broker.findings(),

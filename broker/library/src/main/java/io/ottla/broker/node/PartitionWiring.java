@@ -24,6 +24,7 @@ import io.ottla.controller.decide.Ids;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.controller.image.TopicsImage;
+import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.wire.io.Uuid;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -48,6 +50,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
     private final Executor keeper;
     private final ClockWatch.Hold clockHold;
     private final SlowDisks slowDisks;
+    private final BooleanSupplier disksRespond;
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
     private final CompletableFuture<Void> usable = new CompletableFuture<>();
     private Supplier<Set<Uuid>> deletedTopics = Set::of;
@@ -89,12 +92,19 @@ final class PartitionWiring implements BrokerPart, ImageListener {
                 node.threads());
         service().jobs().requests().timeBy(node.machine()::steadyMs, node.machine()::nowMs);
         slowDisks = new SlowDisks(shards, node.machine()::steadyMs, threads::writers);
+        disksRespond = () ->
+                slowDisks.allRespond(dirs.online().stream().map(LogDir::path).toList(), dirs.disk());
         metrics.gauge(MetricName.of("log_dirs_slow"), () -> slowDisks.slow().size());
         metrics.gauge(
                 MetricName.of("log_dirs_paced"),
                 () -> service().jobs().limitsThatHold().size());
         slowDisks.watch(service().partitions());
         node.parts().add("The host of the partitions", () -> close(brokerEpoch.getAsLong()));
+    }
+
+    /** See {@link SlowDisks#allRespond}. Called from any thread. */
+    boolean disksRespond() {
+        return disksRespond.getAsBoolean();
     }
 
     private static ClusterView emptyView(Settings settings, Uuid incarnationId, String clusterId) {

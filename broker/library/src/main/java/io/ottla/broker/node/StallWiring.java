@@ -55,7 +55,7 @@ final class StallWiring implements BrokerPart, HungDisks.Broker {
         this.membership = membership;
         this.partitions = partitions;
         this.others = others;
-        this.notices = new HangNotices(node.machine()::steadyMs);
+        this.notices = new HangNotices(node.machine()::steadyMs, partitions::disksRespond);
     }
 
     /** @param loop takes no turns of shards, so no disk holds it up. Its end closes the connections */
@@ -106,9 +106,10 @@ final class StallWiring implements BrokerPart, HungDisks.Broker {
     /** The answer lists the brokers that are not fenced. */
     private void answered(int id, Outcome<DescribeClusterResponse> outcome) {
         if (outcome instanceof Outcome.Answered<DescribeClusterResponse> answer) {
+            boolean isInDoubt = HangNotices.isInDoubt(answer.response());
             Set<Integer> active = new HashSet<>();
             answer.response().brokers().forEach(broker -> active.add(broker.brokerId()));
-            membership.owner().sendEvenIfFull(turn -> disks.orElseThrow().heard(id, active, turn));
+            membership.owner().sendEvenIfFull(turn -> disks.orElseThrow().heard(id, active, isInDoubt, turn));
         }
     }
 

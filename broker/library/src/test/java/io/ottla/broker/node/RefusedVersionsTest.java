@@ -82,7 +82,11 @@ class RefusedVersionsTest {
                 new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000), StateBudget.unlimited());
         GroupRequests groups = new GroupRequests(null);
         handlers.add(DiscoveryHandlers.ofCluster(
-                controller::image, new NodeAddresses(1, Set.of()), List::of, new HangNotices(() -> 0), List.of()));
+                controller::image,
+                new NodeAddresses(1, Set.of()),
+                List::of,
+                new HangNotices(() -> 0, () -> true),
+                List.of()));
         handlers.add(new DataHandlers(broker.service, null, quotas, Requests.NO_SCHEMAS)
                 .create(settings, new Random(1), StateBudget.unlimited()));
         handlers.add(ShareGroupHandlers.of(groups, () -> null, null, controller::image));

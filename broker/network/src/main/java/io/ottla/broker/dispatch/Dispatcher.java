@@ -10,6 +10,7 @@ import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.net.share.Claim;
 import io.ottla.broker.refusal.Cause;
 import io.ottla.broker.refusal.Refusal;
+import io.ottla.storage.budget.HeapBytes;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.header.HeaderVersions;
@@ -190,7 +191,9 @@ public final class Dispatcher implements RequestHandler {
             return;
         }
         long responseBytes = handlers.cost().bytesOf(handler.key(), context.apiVersion(), request);
-        long heapBytes = heap.partFor(bytes.cost(), responseBytes);
+        // The texts of a request are copies of its frame.
+        long textBytes = bytes.sharesInput() ? HeapBytes.of(context.clientId()) : 2L * exchange.frameBytes();
+        long heapBytes = heap.partFor(bytes.cost(), responseBytes + textBytes);
         if (RequestHeap.counts(heapBytes)) {
             Optional<Claim> held = heap.limit().take(exchange.sender(), heapBytes);
             if (held.isEmpty()) {
@@ -198,6 +201,8 @@ public final class Dispatcher implements RequestHandler {
                 return;
             }
             exchange.keep(held.get());
+        } else {
+            exchange.keepSmall(RequestHeap.whileWaiting(bytes.cost(), textBytes));
         }
         if (!bytes.sharesInput()) {
             exchange.releaseFrame();

@@ -17,8 +17,11 @@ final class RequestHeap {
 
     private static final int RESERVES_IN_LIMIT = 4;
 
-    /** Smaller requests are not counted. {@link io.ottla.broker.net.InFlightLimits} already limits them. */
+    /** Smaller requests never wait for the heap. They count against their connection. */
     private static final int COUNTED_BYTES = 64 << 10;
+
+    /** The objects that each request has. */
+    private static final int WAITING_BYTES = 512;
 
     /** Time follows memory: elements that take this much heap also take about a millisecond. */
     private static final int SLOW_ELEMENT_BYTES = 1 << 20;
@@ -61,6 +64,11 @@ final class RequestHeap {
     /** True if a request that takes {@code bytes} needs a part of the {@link #limit}. */
     static boolean counts(long bytes) {
         return bytes >= COUNTED_BYTES;
+    }
+
+    /** The heap that a request keeps until its answer. Most of the cost of its elements is garbage by then. */
+    static long whileWaiting(long elementBytes, long textBytes) {
+        return WAITING_BYTES + elementBytes / 4 + textBytes;
     }
 
     /** True if a request with these costs would delay the other connections of an I/O loop. */

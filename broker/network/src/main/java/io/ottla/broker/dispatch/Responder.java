@@ -43,8 +43,8 @@ public interface Responder<R> {
     default void whenNextArrives(Runnable action) {}
 
     /**
-     * Sets an action that makes a long poll answer early. It runs only if the request has a part of the heap that other
-     * requests need. Only {@link ApiHandler#handle} may call this method.
+     * Sets an action that makes a long poll answer early. It runs if the client has left, or if the request has a part of
+     * the heap that other requests need. Only {@link ApiHandler#handle} may call this method.
      */
     default void whenHeapIsNeeded(Runnable action) {}
 

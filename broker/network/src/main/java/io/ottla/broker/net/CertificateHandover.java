@@ -54,5 +54,6 @@ public final class CertificateHandover {
         Session session = tls.sessionOf(handed).orElseThrow(() -> new CertificateException(NO_RULE));
         attachments.put(SSLSession.class, handed);
         connection.begin(session);
+        connection.kept().noteCertificates(handed);
     }
 }

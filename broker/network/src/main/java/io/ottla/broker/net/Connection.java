@@ -47,6 +47,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private final AnswerQueue answers;
     private final Watchdog watchdog;
     private final ConnectionSender senders;
+    private final KeptHeap kept;
     /** Null on a listener without logins. */
     private final Login login;
     /** Null on a listener with encryption. */
@@ -78,6 +79,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         this.reader = new FrameReader(this, intake, channel.alloc(), first.scratch(), network.maxFrameBytes());
         this.watchdog = new Watchdog(this, inFlight, writer, network);
         this.senders = new ConnectionSender(info);
+        this.kept = new KeptHeap(this, network.costly().connections());
         this.login = login;
         this.mustLogIn = login != null;
         if (mustLogIn) {
@@ -96,6 +98,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     /** Sets the session of the requests that are read from now on. */
     void begin(Session next) {
         session = next;
+        kept.notePrincipal(next.principal());
         mustLogIn = false;
         reader.limitFrames(FrameLimit.ofRequests(network.maxFrameBytes()));
     }
@@ -118,6 +121,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     CostlyWork costly() {
         return network.costly();
+    }
+
+    KeptHeap kept() {
+        return kept;
     }
 
     ConnectionSender senders() {
@@ -428,6 +435,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         }
         inFlight.forEach(Exchange::abandon);
         writer.discard();
+        kept.end();
         network.slowReaders().remove(info);
         loop.get().remove(this);
         network.metrics().connectionsClosed().increment();

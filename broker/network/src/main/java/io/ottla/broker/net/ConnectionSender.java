@@ -17,11 +17,10 @@ final class ConnectionSender {
         this.info = info;
     }
 
+    @SuppressWarnings("ReferenceEquality") // The equal principal of an earlier login would keep its groups.
     Sender of(Principal principal, String clientId) {
         Known last = known;
-        if (last == null
-                || !last.principal().equals(principal)
-                || !last.clientId().equals(clientId)) {
+        if (last == null || last.principal() != principal || !last.clientId().equals(clientId)) {
             last = new Known(principal, clientId, info.senderOf(principal, clientId));
             known = last;
         }

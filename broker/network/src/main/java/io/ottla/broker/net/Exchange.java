@@ -37,6 +37,10 @@ public final class Exchange {
     /** Null unless the request holds a counted part of the heap, or waits for one. */
     private volatile HeapCharge heap;
 
+    /** The heap of a small request, which counts against its connection. */
+    private volatile long keptBytes;
+
+    private volatile Runnable endWait = () -> {};
     private Runnable whenNextArrives = () -> {};
     private boolean holdsNext;
 
@@ -71,6 +75,7 @@ public final class Exchange {
     /** Tells the client id in the request's header. Called before the request leaves the I/O loop. */
     public void noteClientId(String given) {
         clientId = given;
+        connection.kept().noteClientId(given);
         // The connection's next frame is charged to this sender while it arrives.
         Sender unused = sender();
     }
@@ -209,6 +214,26 @@ public final class Exchange {
         heap = HeapCharge.of(held);
     }
 
+    /** Counts a request that is too small for {@link #keep} against its connection. Call this once, before answering. */
+    public void keepSmall(long bytes) {
+        keptBytes = bytes;
+        connection.kept().noteRequest(bytes);
+    }
+
+    /** Tells how much heap the connection's login keeps from now on. */
+    public void keepLogin(long bytes) {
+        connection.kept().noteLogin(bytes);
+    }
+
+    /** Like {@link #await}, for a step of a login that first waits for the heap that it takes. */
+    public void awaitLoginHeap(long bytes, Runnable work) {
+        awaitHeap(
+                connection.costly().logins(),
+                CostlyWork.loginPartFor(bytes),
+                () -> await(work),
+                () -> answer(new Answer.Close(Cause.HEAP_SHORT, "other logins take the heap that its login needs")));
+    }
+
     /**
      * Waits for a part of the heap, and {@linkplain #keep keeps} it. No thread waits meanwhile. Called while the request
      * is handled.
@@ -241,6 +266,8 @@ public final class Exchange {
     public void whenHeapIsNeeded(Runnable action) {
         if (heap != null) {
             heap.whenNeeded(action);
+        } else {
+            endWait = action;
         }
     }
 
@@ -255,6 +282,9 @@ public final class Exchange {
     void abandon() {
         if (heap != null && heap.abandon()) {
             answer(DROPPED);
+        } else if (!isAnswered.get()) {
+            // A long poll would keep all that its connection has kept.
+            endWait.run();
         }
     }
 
@@ -282,6 +312,8 @@ public final class Exchange {
     /** Called when the answer has been encoded or dropped. */
     void end() {
         release();
+        connection.kept().noteRequest(-keptBytes);
+        keptBytes = 0;
         if (holdsNext) {
             // The loop may be in the middle of a read.
             connection.loop().execute(connection::endHold);

@@ -58,6 +58,7 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
         }
         // A principal builder reads the certificates from there.
         connection.info().attachments().get(SSLSession.class, encryption::session);
+        connection.kept().noteCertificates(encryption.session());
         if (connection.mustLogIn()) {
             // The login names the client, whatever its certificate says.
             return;

@@ -147,6 +147,7 @@ public final class NetworkServer implements AutoCloseable {
             throw e;
         }
         metrics.gauge(MetricName.of("connections"), server.admission::served);
+        metrics.gauge(MetricName.of("connections_heap_bytes"), context.costly().connections()::usedBytes);
         metrics.gauge(MetricName.of("requests_in_flight_bytes"), backpressure::requestBytes);
         metrics.gauge(MetricName.of("network_threads"), server.loops::serving);
         return server;
@@ -421,6 +422,7 @@ public final class NetworkServer implements AutoCloseable {
             }
             channel.pipeline().addLast(connection.reader(), connection);
             loop.add(connection);
+            connection.kept().noteSocket(listener.tls().isPresent());
         }
     }
 }

@@ -41,6 +41,10 @@ public enum Cause {
     TOO_MANY_CONNECTIONS(
             "its address has too many connections, or opens them too fast",
             "Let the application close or share its clients. Or raise the limit that it exceeds."),
+    CONNECTIONS_TOO_LARGE(
+            "its connections keep the most memory, and other connections need it",
+            "Let the application close or share its clients, or give its tokens fewer groups. Or restart the broker"
+                    + " with a higher OTTLA_HEAP."),
     CLIENT_STALLED(
             "it holds memory or files that other clients need, and makes no progress",
             "Let the client poll more often, and check its network."),

@@ -192,6 +192,7 @@ final class ClusterProgram extends Command {
                         .set(TestListener.KEY, address)
                         .build())
                 .toList();
+        QueuedOutput.useForStreams(false);
         TestedCluster nodes = new TestedCluster(settings, Main.EmbeddedBroker::giveUp);
         Runnable stop = () -> {
             nodes.close();
@@ -299,6 +300,6 @@ final class ClusterProgram extends Command {
     private void endAfterSignal() {
         output.say("The cluster has stopped");
         // Otherwise the process would exit with the signal's number.
-        Runtime.getRuntime().halt(ExitCode.OK);
+        QueuedOutput.flushAndHalt(ExitCode.OK);
     }
 }

@@ -2,8 +2,9 @@ package io.ottla.broker.cli;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.Appender;
+import ch.qos.logback.core.encoder.EchoEncoder;
+import ch.qos.logback.core.recovery.RecoveryListener;
+import ch.qos.logback.core.recovery.ResilientFileOutputStream;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.RollingPolicyBase;
 import ch.qos.logback.core.rolling.RolloverFailure;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +33,7 @@ final class LogFiles {
     private static final int ROLLED_FILES_MAX = 9;
 
     /** Takes the lines that the program has printed, and so writes to the file only. */
-    private static final String PRINTED_LOGGER = "io.ottla.Ottla";
+    static final String PRINTED_LOGGER = "io.ottla.Ottla";
 
     private LogFiles() {}
 
@@ -45,21 +47,23 @@ final class LogFiles {
     }
 
     static void attach(LoggerContext context, Path folder) {
-        Appender<ILoggingEvent> server = open(context, folder.resolve("server.log"));
-        context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(server);
         Logger printed = context.getLogger(PRINTED_LOGGER);
-        printed.addAppender(server);
         printed.setAdditive(false);
+        open(context, folder.resolve("server.log")).ifPresent(server -> {
+            context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(server);
+            printed.addAppender(server);
+        });
 
-        Appender<ILoggingEvent> authorizer = open(context, folder.resolve("kafka-authorizer.log"));
-        Logger audit = context.getLogger(StandardOutputLogging.AUDIT_LOGGER);
-        audit.addAppender(authorizer);
-        audit.setAdditive(!authorizer.isStarted());
+        open(context, folder.resolve("kafka-authorizer.log")).ifPresent(authorizer -> {
+            Logger audit = context.getLogger(StandardOutputLogging.AUDIT_LOGGER);
+            audit.addAppender(authorizer);
+            audit.setAdditive(false);
+        });
     }
 
-    /** Returns an appender for the file. If the file cannot be opened, the appender is not started. */
-    private static Appender<ILoggingEvent> open(LoggerContext context, Path file) {
-        RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>() {
+    /** Returns an appender for the file, unless the file cannot be opened. */
+    private static Optional<LineQueue> open(LoggerContext context, Path file) {
+        RollingFileAppender<byte[]> appender = new RollingFileAppender<>() {
             // Runs at the start, and after each roll. Logback alone would let all users read the file.
             @Override
             public void openFile(String name) throws IOException {
@@ -72,19 +76,20 @@ final class LogFiles {
                     ClosedPaths.closeToOthers(file);
                 }
                 super.openFile(name);
+                ((ResilientFileOutputStream) getOutputStream()).addRecoveryListener(new Failures(file));
             }
         };
         appender.setContext(context);
         appender.setName(file.getFileName().toString());
         appender.setFile(file.toString());
-        appender.setEncoder(LineLayout.encoder(context));
+        appender.setEncoder(new Unchanged());
 
         Numbering numbered = new Numbering();
         numbered.setParent(appender);
         numbered.start();
         appender.setRollingPolicy(numbered);
 
-        SizeBasedTriggeringPolicy<ILoggingEvent> whenFull = new SizeBasedTriggeringPolicy<>();
+        SizeBasedTriggeringPolicy<byte[]> whenFull = new SizeBasedTriggeringPolicy<>();
         whenFull.setContext(context);
         whenFull.setMaxFileSize(new FileSize(FILE_BYTES_MAX));
         whenFull.start();
@@ -94,8 +99,9 @@ final class LogFiles {
         if (!appender.isStarted()) {
             context.getLogger(LogFiles.class)
                     .warn("Cannot write {}, so its lines go to standard output. Give the file to this user", file);
+            return Optional.empty();
         }
-        return appender;
+        return Optional.of(QueuedOutput.open(context, file.toString(), appender::doAppend));
     }
 
     /** Log events reach the stream as bytes, so they are not copied. */
@@ -107,6 +113,27 @@ final class LogFiles {
                 lines.accept(line);
             }
         };
+    }
+
+    /** Logback alone would drop the lines in silence, for example while the disk is full. */
+    private record Failures(Path file) implements RecoveryListener {
+        @Override
+        public void newFailure(IOException cause) {
+            QueuedOutput.alarm(file + " cannot be written, so its lines are lost: " + cause.getMessage());
+        }
+
+        @Override
+        public void recoveryOccured() {
+            QueuedOutput.alarm(file + " is written again");
+        }
+    }
+
+    /** The lines of a {@link LineQueue} are encoded already. */
+    private static final class Unchanged extends EchoEncoder<byte[]> {
+        @Override
+        public byte[] encode(byte[] line) {
+            return line;
+        }
     }
 
     /** Gives each file the next number. Logback's own policies take the path for a pattern, and fail at a "%" in it. */

@@ -32,7 +32,7 @@ public final class Main {
 
     public static void main(String[] args) throws InterruptedException {
         Instant since = ProcessStart.ofThisOne();
-        StandardOutputLogging.use();
+        StandardOutputLogging.useForNode(args);
         PrintStream out = StandardOutputLogging.resultStream(args);
         Program.Outcome outcome = new Program(new StoppedBySignal(), System.getenv(), out, System.err).run(since, args);
         if (outcome instanceof Program.Outcome.Serving) {
@@ -101,7 +101,7 @@ public final class Main {
                 LoggerFactory.getLogger(Main.class).error("The broker has failed and ends", cause);
             }
             System.err.println("ottla: the broker has failed: " + advice.orElse(Program.reason(cause)));
-            Runtime.getRuntime().halt(ExitCode.FAILED);
+            QueuedOutput.flushAndHalt(ExitCode.FAILED);
         }
     }
 
@@ -152,7 +152,7 @@ public final class Main {
         public void run() {
             try {
                 if (startEnded.await(START_WAIT_MS, TimeUnit.MILLISECONDS) && broker != null) {
-                    Runtime.getRuntime().halt(stopBroker());
+                    QueuedOutput.flushAndHalt(stopBroker());
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

@@ -32,7 +32,7 @@ public final class Rehearsal {
 
     public static void main(String[] args) throws IOException {
         endAfterTimeout();
-        StandardOutputLogging.use();
+        StandardOutputLogging.useForNode(args);
         System.exit(rehearse(args.length > 0 && args[0].equals(CLUSTER)));
     }
 
@@ -143,7 +143,7 @@ public final class Rehearsal {
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     }
-                    Runtime.getRuntime().halt(ExitCode.FAILED);
+                    QueuedOutput.flushAndHalt(ExitCode.FAILED);
                 },
                 "patience");
         watch.setDaemon(true);

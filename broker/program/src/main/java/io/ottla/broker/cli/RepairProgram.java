@@ -45,6 +45,12 @@ final class RepairProgram extends Command {
     private final Disk disk;
     private final List<String> changes = new ArrayList<>();
 
+    /**
+     * The logs to restore or to adopt, by their log directory. Both steps rewrite files that have a line for each log, so
+     * a directory's logs are finished together.
+     */
+    private final Map<Path, Map<TopicPartition, Path>> gathered = new LinkedHashMap<>();
+
     /** The kinds of folders that a step works on. */
     private enum Target {
         DATA_FOLDER("a log directory"),
@@ -81,12 +87,12 @@ final class RepairProgram extends Command {
 
     private interface Task {
         /** Returns a line about the change. */
-        String run() throws IOException;
+        void run() throws IOException;
     }
 
     private interface Change {
         /** Returns a line about the change. */
-        String make(StoppedFolder stopped) throws IOException;
+        void make(StoppedFolder stopped) throws IOException;
     }
 
     RepairProgram(PrintStream out, PrintStream err) {
@@ -132,6 +138,7 @@ final class RepairProgram extends Command {
                                 + ". Nothing was changed");
             }
         }
+        gathered.forEach((data, logs) -> tasks.put(data, whileStopped(data, stopped -> finish(step, stopped, logs))));
         int exitCode = runAll(tasks);
         output.json(() -> new JsonObject().putTexts("changes", changes));
         return exitCode;
@@ -140,7 +147,7 @@ final class RepairProgram extends Command {
     private int runAll(Map<Path, Task> tasks) {
         for (Path folder : tasks.keySet()) {
             try {
-                tell(tasks.get(folder).run());
+                tasks.get(folder).run();
             } catch (IOException refused) {
                 return fail(ExitCode.FAILED, "cannot change " + folder + ": " + RefusalReason.of(refused));
             } catch (StorageFailure refused) {
@@ -212,19 +219,17 @@ final class RepairProgram extends Command {
                     if (isOfAllNodes) {
                         RolledBackVoter.noteLostDecisions(disk, folder);
                     }
-                    return "Marked " + folder + " as an old copy"
-                            + (waits ? ". A controller there hears the others before it votes" : "");
+                    tell("Marked " + folder + " as an old copy"
+                            + (waits ? ". A controller there hears the others before it votes" : ""));
                 });
-            case RESTORED ->
-                whileStopped(
-                        data,
-                        stopped -> stopped.forgetDamage(partitionOf(folder))
-                                ? "Forgot the damage of " + folder
-                                : "No damage is noted for " + folder);
+            case RESTORED -> {
+                gather(folder);
+                yield whileStopped(data, stopped -> {});
+            }
             case REINDEX ->
                 whileStopped(data, stopped -> {
                     stopped.dropIndexes(partitionOf(folder));
-                    return "The next start rebuilds the indexes of " + folder;
+                    tell("The next start rebuilds the indexes of " + folder);
                 });
             case SET_ASIDE -> whileStopped(data, stopped -> setAside(stopped, partitionOf(folder)));
             case ADOPT -> adoption(new StrayLog(disk, folder), adoptions);
@@ -232,14 +237,14 @@ final class RepairProgram extends Command {
         };
     }
 
-    private static Task deletion(StrayLog stray) throws IOException {
+    private Task deletion(StrayLog stray) throws IOException {
         if (stray.hasFilesOfReversal()) {
             throw new IOException("it has records that 'ottla mirror reverse' saved, and this may be their only copy."
                     + " Print them with 'ottla salvage --records', and delete them with 'ottla salvage --delete'");
         }
         return () -> {
             stray.delete();
-            return "Deleted " + stray.folder();
+            tell("Deleted " + stray.folder());
         };
     }
 
@@ -247,38 +252,55 @@ final class RepairProgram extends Command {
         return () -> {
             try (StoppedFolder stopped = StoppedFolder.lock(disk, data)
                     .orElseThrow(() -> new IOException("a node uses " + data + "; stop it first"))) {
-                return change.make(stopped);
+                change.make(stopped);
             }
         };
     }
 
-    private String setAside(StoppedFolder stopped, TopicPartition partition) throws IOException {
+    private void setAside(StoppedFolder stopped, TopicPartition partition) throws IOException {
         UUID id = UUID.randomUUID();
         Path stray = stopped.setAside(partition, new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits()));
-        return "Renamed " + stopped.folderOf(partition) + " to " + stray;
+        tell("Renamed " + stopped.folderOf(partition) + " to " + stray);
     }
 
     private Task adoption(StrayLog stray, Adoptions adoptions) throws IOException {
         if (stray.isBlank()) {
             // An adoption leaves such a log behind. The same command with a wildcard must not bring it back.
-            return () -> "Left " + stray.folder() + ", which has no records";
+            return () -> tell("Left " + stray.folder() + ", which has no records");
         }
         TopicPartition partition = partitionOf(stray.folder());
         Adoptions.Plan plan = adoptions.plan(stray, partition);
-        Task adoption = whileStopped(stray.folder().getParent(), stopped -> {
+        gather(stray.folder());
+        Task preparation = whileStopped(stray.folder().getParent(), stopped -> {
             stopped.limitEpochs(stray, plan.leaderEpochMax());
             if (!plan.keepsTopicId()) {
                 stray.forgetTopic();
             }
-            stopped.adopt(stray.folder(), partition);
-            return "Renamed " + stray.folder() + " to " + stopped.folderOf(partition);
         });
         return () -> {
             for (Path holder : plan.holders()) {
-                tell(whileStopped(holder, stopped -> setAside(stopped, partition))
-                        .run());
+                whileStopped(holder, stopped -> setAside(stopped, partition)).run();
             }
-            return adoption.run();
+            preparation.run();
         };
+    }
+
+    private void gather(Path log) {
+        gathered.computeIfAbsent(log.getParent(), unused -> new LinkedHashMap<>())
+                .put(partitionOf(log), log);
+    }
+
+    private void finish(Step step, StoppedFolder stopped, Map<TopicPartition, Path> logs) throws IOException {
+        if (step == Step.RESTORED) {
+            Set<TopicPartition> damaged = stopped.forgetDamage(logs.keySet());
+            logs.forEach((partition, log) ->
+                    tell((damaged.contains(partition) ? "Forgot the damage of " : "No damage is noted for ") + log));
+            return;
+        }
+        stopped.forgetOffsets(logs.keySet());
+        for (var log : logs.entrySet()) {
+            stopped.adopt(log.getValue(), log.getKey());
+            tell("Renamed " + log.getValue() + " to " + stopped.folderOf(log.getKey()));
+        }
     }
 }

@@ -28,6 +28,8 @@ public final class StandardOutputLogging implements SLF4JServiceProvider {
     /** The audit log, of refused requests and of changes. It has the same name as in Kafka. */
     static final String AUDIT_LOGGER = "kafka.authorizer.logger";
 
+    static final String APPENDER = "stdout";
+
     /** Names a folder for {@link LogFiles}. Set by {@code bin/ottla}. */
     private static final String FOLDER_PROPERTY = "ottla.logging.dir";
 
@@ -41,14 +43,33 @@ public final class StandardOutputLogging implements SLF4JServiceProvider {
 
     /** Must be called before the first logger is created. */
     static void use() {
-        if (System.getProperty("logback.configurationFile") == null) {
+        select();
+        addFiles();
+    }
+
+    /** Like {@link #use}, for a process that runs a node. No thread then waits for any output. */
+    static void useForNode(String[] args) {
+        select();
+        QueuedOutput.useForStreams(List.of(args).contains(Output.JSON));
+        addFiles();
+    }
+
+    static boolean isInUse() {
+        return System.getProperty("logback.configurationFile") == null;
+    }
+
+    private static void select() {
+        if (isInUse()) {
             System.setProperty(LoggerFactory.PROVIDER_PROPERTY_KEY, StandardOutputLogging.class.getName());
             // Keeps SLF4J from printing the name of the provider.
             System.setProperty(Reporter.SLF4J_INTERNAL_VERBOSITY_KEY, "WARN");
-            String folder = System.getProperty(FOLDER_PROPERTY);
-            if (folder != null) {
-                LogFiles.use(Path.of(folder));
-            }
+        }
+    }
+
+    private static void addFiles() {
+        String folder = System.getProperty(FOLDER_PROPERTY);
+        if (folder != null && isInUse()) {
+            LogFiles.use(Path.of(folder));
         }
     }
 
@@ -67,7 +88,7 @@ public final class StandardOutputLogging implements SLF4JServiceProvider {
         context.setMDCAdapter(diagnosticContext);
         ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
         appender.setContext(context);
-        appender.setName("stdout");
+        appender.setName(APPENDER);
         appender.setEncoder(LineLayout.encoder(context));
         appender.start();
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);

@@ -8,10 +8,12 @@ import io.ottla.broker.config.Settings;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.provision.offset.IdleGroup;
 import io.ottla.testkit.Await;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ListGroupsResponse;
+import io.ottla.wire.message.MetadataRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -19,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -158,6 +161,42 @@ class ListingTest {
 
             assertThat(new GroupListing(calls, ClientClock.REAL).find(List.of()))
                     .hasSize(2);
+        }
+    }
+
+    @Test
+    void namedGroupsCostTheirCoordinatorOneListOfAllGroups() throws Exception {
+        var address = new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), broker.endpoints().getFirst().port());
+        List<ApiKey> asked = new ArrayList<>();
+        try (var connection = BrokerConnection.plain(address, 30_000)) {
+            BrokerCalls calls = (id, call) -> {
+                asked.add(call.api());
+                return connection.send(id, call);
+            };
+            for (List<String> names : List.of(List.of("workers"), List.of("workers", "@@readers"))) {
+                asked.clear();
+
+                assertThat(new GroupListing(calls, ClientClock.REAL).describe(names))
+                        .hasSameSizeAs(names);
+                assertThat(asked).containsOnlyOnce(ApiKey.LIST_GROUPS, ApiKey.LIST_OFFSETS);
+            }
+        }
+    }
+
+    @Test
+    void theOffsetsOfOneGroupNeedNoListOfAllTopics() throws Exception {
+        var address = new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), broker.endpoints().getFirst().port());
+        try (var connection = BrokerConnection.plain(address, 30_000)) {
+            BrokerCalls calls = (id, call) -> {
+                assertThat(call.newest() instanceof MetadataRequest asked && asked.topics() == null)
+                        .isFalse();
+                return connection.send(id, call);
+            };
+
+            assertThat(IdleGroup.find(calls, "@@readers").offsets())
+                    .isEqualTo(Map.of(new io.ottla.storage.TopicPartition("orders", 0), 1L));
         }
     }
 

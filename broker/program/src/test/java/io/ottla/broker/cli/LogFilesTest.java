@@ -26,6 +26,7 @@ class LogFilesTest {
         LogFiles.attach(context, logs);
         context.getLogger("io.ottla.storage.LogDirs").info("opened");
         context.getLogger("kafka.authorizer.logger").info("denied");
+        QueuedOutput.flush();
         context.stop();
     }
 

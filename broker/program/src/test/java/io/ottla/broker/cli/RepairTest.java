@@ -3,14 +3,22 @@ package io.ottla.broker.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.dirs.FolderLedger;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.log.CutFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -163,5 +171,34 @@ class RepairTest {
 
         assertThat(data.resolve("ottla-cache-id")).doesNotExist();
         assertThat(data.resolve(ELECTION)).doesNotExist();
+    }
+
+    @Test
+    void manyRestoredLogsShareOneLookAtTheLedger() throws IOException {
+        assertThat(looksAtLedger(20)).isPositive().isEqualTo(looksAtLedger(2));
+    }
+
+    private long looksAtLedger(int logs) throws IOException {
+        List<String> words = new ArrayList<>(List.of("repair", "restored"));
+        for (int index = 0; index < logs; index++) {
+            words.add(Files.createDirectories(data.resolve("many-" + index)).toString());
+        }
+        List<Object> arguments = new ArrayList<>();
+        Disk real = FileDisk.forThisSystem();
+        InvocationHandler noting = (proxy, method, given) -> {
+            arguments.addAll(given == null ? List.of() : Arrays.asList(given));
+            try {
+                return method.invoke(real, given);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+        Disk disk = (Disk) Proxy.newProxyInstance(Disk.class.getClassLoader(), new Class<?>[] {Disk.class}, noting);
+        PrintStream lines = new PrintStream(output, true, UTF_8);
+        assertThat(new RepairProgram(lines, lines, disk).run(words.toArray(String[]::new)))
+                .isZero();
+        return arguments.stream()
+                .filter(data.resolve(FolderLedger.FILE_NAME)::equals)
+                .count();
     }
 }

@@ -35,6 +35,9 @@ final class Replay {
 
     private long foundMark = Mark.NONE;
     private boolean isConfirmed;
+    /** The lowest end that a fetch has told. */
+    private long fetchedEndOffset = Long.MAX_VALUE;
+
     private boolean isOutrun;
     private boolean hasWarned;
 
@@ -62,15 +65,17 @@ final class Replay {
 
     /**
      * Compares the pass's start and end with those in its first fetch, since a faulty network can change the offsets of
-     * one response. Returns false if they differ. Later fetches change nothing.
+     * one response. Returns false if they contradict each other. The end may have risen meanwhile, or been told too low,
+     * so the load also reads up to the end of the fetches.
      */
     boolean tryToConfirm(long logStartOffset, long lastStableOffset) {
         isConfirmed |= logStartOffset == startOffset && lastStableOffset >= loadedOffset;
+        fetchedEndOffset = Math.min(fetchedEndOffset, lastStableOffset);
         return isConfirmed;
     }
 
     boolean isLoaded() {
-        return isConfirmed && nextOffset >= loadedOffset;
+        return isConfirmed && nextOffset >= Math.max(loadedOffset, fetchedEndOffset);
     }
 
     /** True if compaction has removed records that came after the load. A tombstone may have been among them. */

@@ -3,6 +3,7 @@ package io.ottla.broker.tier;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.remote.RemoteListing;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -61,8 +62,9 @@ final class MissingRecords {
                 .orElseGet(() -> new CopySearch(tier, wanted.getAsLong()));
         search = Optional.of(current);
         current.step();
-        if (current.result().filter(result -> result.holder().isPresent()).isPresent()) {
-            tier.table.failures().lacksRemoteRecords(tier.partition, tier.turn);
+        OptionalInt holder = current.result().map(CopySearch.Result::holder).orElse(OptionalInt.empty());
+        if (holder.isPresent()) {
+            tier.table.failures().lacksRemoteRecords(tier.partition, id -> id == holder.getAsInt(), tier.turn);
         }
         if (gap.flatMap(this::answersOn).isPresent()
                 && !trouble().equals(logged)

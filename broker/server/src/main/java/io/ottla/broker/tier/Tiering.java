@@ -145,7 +145,7 @@ public final class Tiering {
     }
 
     /** True if this broker lacks the cluster's store, or has failed to reach it for an interval. */
-    boolean isOutOfReach() {
+    public boolean isOutOfReach() {
         return ownership.isOutOfReach();
     }
 

@@ -82,6 +82,27 @@ class ReplayTest {
     }
 
     @Test
+    void anEndThatIsTooLowDoesNotEndTheLoad() throws Exception {
+        Replay misled = new Replay(SchemaTopic.EMPTY, 0, 1, () -> Mark.NONE);
+        misled.tryToConfirm(0, 3);
+        misled.take(log(schema(0, "a")), List.of());
+        assertThat(misled.isLoaded()).isFalse();
+
+        misled.tryToConfirm(0, 9);
+        misled.take(log(schema(1, "b"), schema(2, "c")), List.of());
+        assertThat(misled.isLoaded()).isTrue();
+    }
+
+    @Test
+    void theNextFetchCorrectsAnEndThatIsTooHigh() throws Exception {
+        Replay misled = new Replay(SchemaTopic.EMPTY, 0, 1, () -> Mark.NONE);
+        misled.tryToConfirm(0, 1025);
+        misled.take(log(schema(0, "a")), List.of());
+        misled.tryToConfirm(0, 1);
+        assertThat(misled.isLoaded()).isTrue();
+    }
+
+    @Test
     void aCompressedBatchIsRead() throws Exception {
         replay.take(log(schema(0, "a").compression(Compression.GZIP)), List.of());
 

@@ -48,8 +48,15 @@ public final class SecurityProbe {
     }
 
     /** Like {@link #start}, but also ends the process if nothing listens at any of the addresses. */
-    public static void startWithoutWaiting(Map<?, ?> settings) {
-        new SecurityProbe(new HashMap<>(settings), false).thread.start();
+    public static SecurityProbe startWithoutWaiting(Map<?, ?> settings) {
+        SecurityProbe probe = new SecurityProbe(new HashMap<>(settings), false);
+        probe.thread.start();
+        return probe;
+    }
+
+    /** Tells the probe that a broker has served the client. That saves a handshake of TLS, unless it has begun. */
+    public void dismiss() {
+        thread.interrupt();
     }
 
     /** Waits for the probe. A command calls this before it reports success without having heard from a broker. */

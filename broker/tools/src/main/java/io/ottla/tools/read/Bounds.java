@@ -31,7 +31,10 @@ final class Bounds {
     private final Map<TopicPartition, Range> logs = new LinkedHashMap<>();
     private final Map<TopicPartition, Long> uncommittedEnds;
 
-    /** @param highWatermarks returns the ends of partitions with their open transactions, where the consumer omits those */
+    /**
+     * @param highWatermarks returns the ends of partitions with their open transactions, where the consumer omits those.
+     *     It is called before any other offset is asked for
+     */
     Bounds(
             Consumer<byte[], byte[]> consumer,
             Selection selection,
@@ -53,9 +56,9 @@ final class Bounds {
         }
         consumer.assign(partitions);
         try {
-            Map<TopicPartition, Long> starts = consumer.beginningOffsets(partitions);
             // In this order, a record that arrives between the two requests does not look like an open transaction.
             uncommittedEnds = highWatermarks.apply(partitions);
+            Map<TopicPartition, Long> starts = consumer.beginningOffsets(partitions);
             Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
             partitions.forEach(partition -> logs.put(partition, new Range(starts.get(partition), ends.get(partition))));
         } catch (TimeoutException silence) {

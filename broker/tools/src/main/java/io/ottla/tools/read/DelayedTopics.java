@@ -1,13 +1,9 @@
 package io.ottla.tools.read;
 
 import io.ottla.tools.command.FailedException;
-import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -21,32 +17,23 @@ import org.apache.kafka.common.config.ConfigResource;
  */
 final class DelayedTopics {
     private static final String DELAY = "ottla.delivery.delay.ms";
-    private static final int TIMEOUT_MS = 5_000;
 
-    private final CompletableFuture<Optional<String>> found;
+    private DelayedTopics() {}
 
-    /** Asks while the read goes on. A topic whose settings are unknown counts as not delayed. */
-    DelayedTopics(Map<String, Object> given, Selection selection) {
-        Map<String, Object> settings = new HashMap<>(given);
-        settings.put("request.timeout.ms", TIMEOUT_MS);
-        settings.put("default.api.timeout.ms", TIMEOUT_MS);
-        long nowMs = System.currentTimeMillis();
-        found = CompletableFuture.supplyAsync(
-                        () -> find(settings, selection, nowMs),
-                        Thread.ofPlatform().daemon()::start)
-                .exceptionally(_ -> Optional.empty());
-    }
-
-    /** @throws FailedException if some of the chosen records may still be hidden */
-    void check() {
-        found.join().ifPresent(topic -> {
+    /**
+     * A topic whose settings are unknown counts as not delayed.
+     *
+     * @param startMs the time at which the read began
+     * @throws FailedException if some of the chosen records may have been hidden
+     */
+    static void check(Admin admin, Selection selection, long startMs) {
+        find(admin, selection, startMs).ifPresent(topic -> {
             throw new FailedException("the topic '" + topic + "' has " + DELAY + ", so the output lacks any records"
                     + " that are not yet due. 'ottla backup' saves those too, and --stop-early accepts this end");
         });
     }
 
-    private static Optional<String> find(Map<String, Object> settings, Selection selection, long nowMs) {
-        Admin admin = Admin.create(settings);
+    private static Optional<String> find(Admin admin, Selection selection, long startMs) {
         try {
             for (var topic : admin.describeConfigs(describable(admin, selection.topics()))
                     .all()
@@ -56,7 +43,7 @@ final class DelayedTopics {
                         .map(ConfigEntry::value)
                         .map(text -> Long.parseLong(text.strip()))
                         .orElse(0L);
-                if (delayMs > 0 && selection.times().end() > nowMs - delayMs) {
+                if (delayMs > 0 && selection.times().end() > startMs - delayMs) {
                     return Optional.of(topic.getKey().name());
                 }
             }
@@ -66,8 +53,6 @@ final class DelayedTopics {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return Optional.empty();
-        } finally {
-            admin.close(Duration.ZERO);
         }
     }
 

@@ -17,8 +17,8 @@ import java.time.ZonedDateTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.Uuid;
 
 /** The main class of {@code ottla read}. */
 public final class ReadCommand {
@@ -102,38 +102,30 @@ public final class ReadCommand {
             printer.warn("--since is in the future, at "
                     + Times.shown(selection.times().from(), ZoneId.systemDefault()));
         }
-        SecurityProbe.startWithoutWaiting(given);
+        SecurityProbe probe = SecurityProbe.startWithoutWaiting(given);
         boolean isCommitted = !options.has("--uncommitted");
         Map<String, Object> settings = ClientSettings.ofConsumer(given);
         settings.put("isolation.level", isCommitted ? "read_committed" : "read_uncommitted");
-        if (!options.has("--follow")) {
-            Runnable lastCheck = TopicIds.ofLongRead(given, selection.topics(), printer::warn);
-            Optional<DelayedTopics> delayed = options.has("--json") && !selection.stopsEarly()
-                    ? Optional.of(new DelayedTopics(given, selection))
-                    : Optional.empty();
-            boolean isAtEnd = readToEnds(reading, selection, settings, isCommitted);
-            lastCheck.run();
-            delayed.filter(_ -> isAtEnd).ifPresent(DelayedTopics::check);
-            return;
-        }
-        try (TopicIds ids = new TopicIds(given, selection.topics(), printer::warn)) {
-            ids.check();
-            if (readToEnds(reading, selection, settings, isCommitted)) {
-                try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(forFollowing(settings))) {
-                    reading.follow(consumer, ids);
-                }
+        Map<String, Uuid> ids = new HashMap<>();
+        long startMs = System.currentTimeMillis();
+        boolean isAtEnd;
+        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings);
+                Cluster cluster = Cluster.beside(settings)) {
+            isAtEnd = reading.readToEnds(consumer, partitions -> {
+                probe.dismiss();
+                ids.putAll(cluster.ids(selection.topics()));
+                return isCommitted ? cluster.highWatermarks(partitions) : Map.of();
+            });
+            new TopicIds(cluster.admin(), ids, printer::warn).checkAtEnd();
+            if (isAtEnd && options.has("--json") && !options.has("--follow") && !selection.stopsEarly()) {
+                DelayedTopics.check(cluster.admin(), selection, startMs);
             }
         }
-    }
-
-    private static boolean readToEnds(
-            Reading reading, Selection selection, Map<String, Object> settings, boolean isCommitted) {
-        Optional<HighWatermarks> asked =
-                isCommitted ? Optional.of(HighWatermarks.ask(settings, selection)) : Optional.empty();
-        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings)) {
-            return asked.isPresent()
-                    ? reading.readToEnds(consumer, partitions -> asked.get().await())
-                    : reading.readToEnds(consumer);
+        if (isAtEnd && options.has("--follow")) {
+            try (Cluster cluster = new Cluster(TopicIds.impatientClient(given));
+                    KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(forFollowing(settings))) {
+                reading.follow(consumer, new TopicIds(cluster.admin(), ids, printer::warn));
+            }
         }
     }
 

@@ -58,11 +58,6 @@ final class Reading {
         }
     }
 
-    /** Like the other form, for a consumer that also gets the records of open transactions. */
-    boolean readToEnds(Consumer<byte[], byte[]> consumer) {
-        return readToEnds(consumer, partitions -> Map.of());
-    }
-
     /**
      * Returns false if the count is reached.
      *

@@ -2,21 +2,13 @@ package io.ottla.tools.read;
 
 import io.ottla.tools.command.FailedException;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -25,89 +17,38 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  * Notices a topic that was deleted and created again. Kafka's consumer would go on at its old offsets, and so skip the
  * new topic's first records.
  */
-final class TopicIds implements AutoCloseable {
+final class TopicIds {
     /** The consumer needs longer than this to turn to a new topic. */
     private static final Duration FRESH_FOR_RECORDS = Duration.ofMillis(100);
 
     private static final Duration FRESH_WHILE_IDLE = Duration.ofSeconds(5);
-    private static final long LONG_READ_MS = 1_000;
     private static final int REQUEST_TIMEOUT_MS = 2_000;
     private static final int CHECK_TIMEOUT_MS = 5_000;
 
     private final Admin admin;
-    private final List<String> topics;
+    private final Map<String, Uuid> ids;
     private final Consumer<String> warnings;
-    private final Map<String, Uuid> ids = new ConcurrentHashMap<>();
-
-    /** The topics for which at least one check got no id. */
-    private final Set<String> unchecked = new TreeSet<>();
-
     private long checkedAtNanos;
     private boolean isSilent;
 
-    /** @param given the settings of Kafka's client */
-    TopicIds(Map<String, Object> given, List<String> topics, Consumer<String> warnings) {
-        this(adminOf(given), topics, warnings);
-    }
-
-    private TopicIds(Admin admin, List<String> topics, Consumer<String> warnings) {
+    /** @param ids those of the topics before the first fetch */
+    TopicIds(Admin admin, Map<String, Uuid> ids, Consumer<String> warnings) {
         this.admin = admin;
-        this.topics = topics;
+        this.ids = ids;
         this.warnings = warnings;
     }
 
-    private static Admin adminOf(Map<String, Object> given) {
+    /** Returns a client for {@link #checkIfDue}. Records wait for that check, so the client soon leaves a silent broker. */
+    static Admin impatientClient(Map<String, Object> given) {
         Map<String, Object> settings = new HashMap<>(given);
         settings.put("request.timeout.ms", REQUEST_TIMEOUT_MS);
         settings.put("default.api.timeout.ms", CHECK_TIMEOUT_MS);
         return Admin.create(settings);
     }
 
-    /**
-     * Notes the ids once a read has lasted for a second, so that a short read needs no further client.
-     *
-     * @return the check for the end of the read, which warns of each topic whose id a check could not get
-     */
-    static Runnable ofLongRead(Map<String, Object> given, List<String> topics, Consumer<String> warnings) {
-        Executor later = CompletableFuture.delayedExecutor(LONG_READ_MS, TimeUnit.MILLISECONDS);
-        return ofLongRead(() -> adminOf(given), topics, warnings, later);
-    }
-
-    /** @param later runs the first check */
-    static Runnable ofLongRead(Supplier<Admin> admin, List<String> topics, Consumer<String> warnings, Executor later) {
-        CompletableFuture<TopicIds> noted = CompletableFuture.supplyAsync(
-                () -> {
-                    TopicIds ids = new TopicIds(admin.get(), topics, silence -> {});
-                    ids.check();
-                    ids.noteMissingIdsLater();
-                    return ids;
-                },
-                later);
-        return () -> {
-            if (noted.isCompletedExceptionally()) {
-                warnOfUnchecked(topics, warnings);
-            } else if (noted.isDone()) {
-                try (TopicIds ids = noted.join()) {
-                    ids.check();
-                    warnOfUnchecked(ids.unchecked, warnings);
-                }
-            }
-        };
-    }
-
-    /** Leaves a request with the client, which repeats the request until a broker responds or the read ends. */
-    private void noteMissingIdsLater() {
-        if (!unchecked.isEmpty()) {
-            admin.describeTopics(List.copyOf(unchecked), new DescribeTopicsOptions().timeoutMs(Integer.MAX_VALUE))
-                    .topicNameValues()
-                    .forEach((topic, description) -> {
-                        var unused = description.thenApply(found -> ids.putIfAbsent(topic, found.topicId()));
-                    });
-        }
-    }
-
-    private static void warnOfUnchecked(Collection<String> topics, Consumer<String> warnings) {
-        topics.forEach(topic -> warnings.accept("could not check if the topic '" + topic
+    /** The check at the end of a read. It warns of each topic whose id it could not get. */
+    void checkAtEnd() {
+        check().forEach(topic -> warnings.accept("could not check if the topic '" + topic
                 + "' was deleted and created again during the read; if it was, the output lacks records"));
     }
 
@@ -115,23 +56,31 @@ final class TopicIds implements AutoCloseable {
     void checkIfDue(boolean hasRecord) {
         Duration fresh = hasRecord && !isSilent ? FRESH_FOR_RECORDS : FRESH_WHILE_IDLE;
         if (System.nanoTime() - checkedAtNanos > fresh.toNanos()) {
+            boolean wasSilent = isSilent;
             check();
+            if (isSilent && !wasSilent) {
+                warnings.accept("a broker does not respond, so new records may come late; the command keeps trying");
+            }
+            checkedAtNanos = System.nanoTime();
         }
     }
 
-    /** @throws FailedException if a topic has lost the id that it had at the first check */
-    void check() {
-        boolean wasSilent = isSilent;
+    /**
+     * Returns the topics whose ids are unknown now.
+     *
+     * @throws FailedException if a topic has lost its id
+     */
+    private List<String> check() {
+        List<String> unchecked = new ArrayList<>();
         isSilent = false;
-        admin.describeTopics(topics).topicNameValues().forEach((topic, description) -> {
+        admin.describeTopics(ids.keySet()).topicNameValues().forEach((topic, description) -> {
             try {
-                Uuid id = description.get().topicId();
-                if (!ids.computeIfAbsent(topic, first -> id).equals(id)) {
+                if (!description.get().topicId().equals(ids.get(topic))) {
                     throw new FailedException("the topic '" + topic + "' was deleted and created again;"
                             + " start the command again to read the new topic");
                 }
             } catch (ExecutionException failure) {
-                if (failure.getCause() instanceof UnknownTopicOrPartitionException && ids.containsKey(topic)) {
+                if (failure.getCause() instanceof UnknownTopicOrPartitionException) {
                     throw new FailedException("the topic '" + topic + "' was deleted");
                 }
                 unchecked.add(topic);
@@ -142,14 +91,6 @@ final class TopicIds implements AutoCloseable {
                 throw new FailedException("interrupted");
             }
         });
-        if (isSilent && !wasSilent && !ids.isEmpty()) {
-            warnings.accept("a broker does not respond, so new records may come late; the command keeps trying");
-        }
-        checkedAtNanos = System.nanoTime();
-    }
-
-    @Override
-    public void close() {
-        admin.close(Duration.ZERO);
+        return unchecked;
     }
 }

@@ -126,13 +126,14 @@ public final class WriteCommand {
         try (InputStream in = inputOf(options)) {
             LazyRegistry registry = new LazyRegistry(options.value(LazyRegistry.OPTION), settings);
             Writing writing = new Writing(topic, options, registry, Program::say);
-            SecurityProbe.startWithoutWaiting(settings);
+            SecurityProbe probe = SecurityProbe.startWithoutWaiting(settings);
             writing.respect(settings);
             Map<String, Object> ofConsumer = ClientSettings.ofConsumer(settings);
             // An open transaction may have a key too.
             ofConsumer.put("isolation.level", "read_uncommitted");
             try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(ofConsumer)) {
                 int existing = TopicPartitions.count(consumer, topic);
+                probe.dismiss();
                 if (existing > 0) {
                     writing.lookInto(consumer);
                 } else {

@@ -63,7 +63,7 @@ class ReadingTest {
                             new Decoder(schemas, !options.has("--raw"), warnings::add),
                             new Screen(terminal),
                             new Printer(out.getChannel(), new ProgressBar(System.err, Terminal.NONE)))
-                    .readToEnds(logs);
+                    .readToEnds(logs, _ -> Map.of());
         }
         return Files.readString(file, ISO_8859_1);
     }

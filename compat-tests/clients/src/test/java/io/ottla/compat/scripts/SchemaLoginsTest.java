@@ -3,7 +3,6 @@ package io.ottla.compat.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.sun.net.httpserver.HttpServer;
 import io.ottla.compat.Installation;
 import io.ottla.compat.SecureTarget;
 import io.ottla.compat.SecureTarget.Access;
@@ -13,15 +12,14 @@ import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,13 +41,16 @@ class SchemaLoginsTest {
     @TempDir
     private Path folder;
 
+    /** The commands before the start of a client. */
+    private String shell = "";
+
     private SecureTarget start(String listener) {
         return SecureTarget.start(
                 TargetKind.OTTLA, Map.of("ottla.schemas.listener", address, "ottla.schemas.logins.listener", listener));
     }
 
     @Test
-    void withAToken() throws IOException {
+    void withAToken() throws Exception {
         try (SecureTarget broker = start("LOGIN")) {
             Path token = Files.writeString(folder.resolve("token.jwt"), broker.token());
             Path ofCommand =
@@ -62,29 +63,58 @@ class SchemaLoginsTest {
                     """.formatted("org.apache.kafka.common.security.oauthbearer.", token.toUri()));
             registerByCommand(broker.bootstrap(Access.OAUTHBEARER), ofCommand, token);
 
-            HttpServer issuer = serve(broker.token());
-            try {
-                String fixed = """
-                        bearer.auth.credentials.source=STATIC_TOKEN
-                        bearer.auth.logical.cluster=lsrc-1
-                        bearer.auth.identity.pool.id=pool-1
-                        bearer.auth.token=""";
-                String fetched = """
-                        bearer.auth.credentials.source=OAUTHBEARER
-                        bearer.auth.issuer.endpoint.url=http://127.0.0.1:%d/token
-                        bearer.auth.client.id=alice
-                        bearer.auth.client.secret=secret
-                        bearer.auth.logical.cluster=lsrc-1
-                        bearer.auth.identity.pool.id=pool-1
-                        """.formatted(issuer.getAddress().getPort());
-                String forged = SignedToken.make(folder, SecureTarget.USER).text();
+            String fixed = """
+                    bearer.auth.credentials.source=STATIC_TOKEN
+                    bearer.auth.logical.cluster=lsrc-1
+                    bearer.auth.identity.pool.id=pool-1
+                    bearer.auth.token=""";
+            String forged = SignedToken.make(folder, SecureTarget.USER).text();
+            try (PublicIssuer issuer = new PublicIssuer(folder, broker.token())) {
+                Files.copy(broker.authority(), folder.resolve("ca.pem"));
+                String fetched = issuer.local(blockOfManual("properties"));
+                shell = "cd '" + folder + "'\n" + issuer.local(blockOfManual("sh")) + issuer.trustOfJava();
 
                 assertThat(registerByConfluent(broker, fixed + broker.token(), fetched, fixed + forged, ""))
                         .containsExactly("STATUS 200", "STATUS 200", "STATUS 401", "STATUS 401");
-            } finally {
-                issuer.stop(0);
+                fetchTokenAsNewerClientsDo(broker, file(broker, "schema.registry.", fetched));
             }
         }
+    }
+
+    private static String blockOfManual(String language) throws IOException {
+        String page = Files.readString(Installation.root().resolve("docs/schemas.md"));
+        return page.split("# Serializers with OAuth\n", -1)[1]
+                .split("```" + language + "\n", -1)[1]
+                .split("```", -1)[0];
+    }
+
+    /**
+     * Maven Central has Confluent's client only in version 7.5. Newer ones fetch their token by Kafka's classes, and give
+     * them the registry's TLS settings as the options of a login module. Here, a tool of Kafka does the same.
+     */
+    private void fetchTokenAsNewerClientsDo(SecureTarget broker, Path ofSerializer) throws IOException {
+        Properties given = new Properties();
+        given.load(new StringReader(Files.readString(ofSerializer)));
+        Path settings = file(broker, "", """
+                security.protocol=SASL_SSL
+                sasl.mechanism=OAUTHBEARER
+                sasl.jaas.config=%1$sOAuthBearerLoginModule required clientId=alice clientSecret=secret \
+                  ssl.truststore.type=PEM ssl.truststore.location="%2$s";
+                sasl.login.callback.handler.class=%1$sOAuthBearerLoginCallbackHandler
+                sasl.oauthbearer.token.endpoint.url=%3$s
+                """.formatted(
+                        "org.apache.kafka.common.security.oauthbearer.",
+                        given.getProperty("schema.registry.ssl.truststore.location"),
+                        given.getProperty("bearer.auth.issuer.endpoint.url")));
+        runJava(
+                Installation.referenceClassPath(),
+                "org.apache.kafka.tools.TopicCommand",
+                List.of(
+                        "--list",
+                        "--bootstrap-server",
+                        broker.bootstrap(Access.OAUTHBEARER),
+                        "--command-config",
+                        settings.toString()));
     }
 
     @Test
@@ -97,19 +127,6 @@ class SchemaLoginsTest {
             assertThat(registerByConfluent(broker, keys.formatted("schema.registry.")))
                     .containsExactly("STATUS 200");
         }
-    }
-
-    private static HttpServer serve(String token) throws IOException {
-        HttpServer issuer = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        issuer.createContext("/token", exchange -> {
-            try (exchange) {
-                exchange.sendResponseHeaders(200, 0);
-                exchange.getResponseBody()
-                        .write(("{\"access_token\":\"" + token + "\"}").getBytes(StandardCharsets.UTF_8));
-            }
-        });
-        issuer.start();
-        return issuer;
     }
 
     /** Writes a client's settings. The keys of its trust store get a prefix. */
@@ -146,18 +163,22 @@ class SchemaLoginsTest {
 
     private List<String> registerByConfluent(SecureTarget broker, String... logins) throws IOException {
         assumeTrue(Files.exists(CLIENTS.resolve("target/java")), "compat-tests/run installs Confluent's client");
-        List<String> command = new ArrayList<>(List.of(
-                Installation.java().toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                CLIENTS.resolve("target/java") + "/*:" + Installation.referenceClassPath(),
-                CLIENTS.resolve("ConfluentLogin.java").toString(),
-                SUBJECT));
+        List<String> arguments = new ArrayList<>(List.of(SUBJECT));
         for (String login : logins) {
-            command.add(file(broker, "schema.registry.", login).toString());
+            arguments.add(file(broker, "schema.registry.", login).toString());
         }
+        String classPath = CLIENTS.resolve("target/java") + "/*:" + Installation.referenceClassPath();
+        return runJava(classPath, CLIENTS.resolve("ConfluentLogin.java").toString(), arguments).stream()
+                .filter(line -> line.startsWith("STATUS"))
+                .toList();
+    }
+
+    private List<String> runJava(String classPath, String program, List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of("sh", "-ec", shell + "exec \"$@\"", "sh"));
+        command.addAll(List.of(Installation.java().toString(), "-XX:TieredStopAtLevel=1", "-cp", classPath, program));
+        command.addAll(arguments);
         ToolResult result = ToolProcess.run(command, null, WITHIN);
         assertThat(result.exitCode()).as(result::toString).isZero();
-        return result.lines().stream().filter(line -> line.startsWith("STATUS")).toList();
+        return result.lines();
     }
 }

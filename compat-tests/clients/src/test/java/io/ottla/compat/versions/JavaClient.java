@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param version the client's version
  * @param loader loads the classes of the client and of the drivers
  */
-record JavaClient(ClientVersion version, ClientLoader loader) {
+public record JavaClient(ClientVersion version, ClientLoader loader) {
     /** Each driver is named after the oldest client version that it supports. */
     private static final List<String> DRIVERS = List.of("2.1", "2.8", "4.0");
 
@@ -27,7 +27,7 @@ record JavaClient(ClientVersion version, ClientLoader loader) {
      * The versions that the build has downloaded, oldest first. The system property {@code client.versions} selects
      * some of them.
      */
-    static List<JavaClient> all() {
+    public static List<JavaClient> all() {
         Path folder = Installation.root().resolve("compat-tests/clients/versions/target");
         return listed(folder).stream()
                 .filter(Files::isDirectory)

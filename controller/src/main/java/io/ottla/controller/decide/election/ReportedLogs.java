@@ -24,6 +24,9 @@ public final class ReportedLogs {
     /** The partitions whose ballots are to be counted. */
     private final SequencedSet<PartitionId> due = new LinkedHashSet<>();
 
+    /** The partitions with reports that {@link #takeOfHandOvers} has yet to see. */
+    private final SequencedSet<PartitionId> unseen = new LinkedHashSet<>();
+
     private TopicsImage inherited = TopicsImage.EMPTY;
 
     /** A report, with its broker's epoch and the time of its arrival. */
@@ -48,6 +51,30 @@ public final class ReportedLogs {
                 .isPresent();
     }
 
+    /** True if the present report of one of these replicas tells of damage. */
+    public boolean showDamage(PartitionId id, ReplicaList replicas, ClusterImage image) {
+        return replicas.toList().stream()
+                .flatMap(replica -> of(id, replica, image).stream())
+                .anyMatch(entry -> entry.report().log().isDamaged());
+    }
+
+    public boolean hasUnseen() {
+        return !unseen.isEmpty();
+    }
+
+    /** Takes up to {@code max} new reports of leaders that were asked for a hand-over. */
+    public List<LogReport> takeOfHandOvers(int max, ClusterImage image) {
+        List<LogReport> taken = new ArrayList<>();
+        while (taken.size() < max && hasUnseen()) {
+            PartitionId id = unseen.removeFirst();
+            PartitionRegistration partition = id.in(image.topics());
+            if (partition != null && partition.isHandingOver()) {
+                of(id, partition.leader(), image).ifPresent(entry -> taken.add(entry.report()));
+            }
+        }
+        return taken;
+    }
+
     /** The replicas that were in sync or eligible when this controller took over. */
     public ReplicaList completeAtTakeover(PartitionId id) {
         PartitionRegistration then = id.in(inherited);
@@ -70,6 +97,7 @@ public final class ReportedLogs {
                     entry -> entry.report().log().replica() == report.log().replica());
             known.add(new Entry(report, brokerEpoch, nowMs));
             due.add(report.id());
+            unseen.add(report.id());
         }
     }
 

@@ -32,12 +32,18 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Assignme
      * @param directory the id of the folder that holds the broker's replica
      * @param partitionEpoch the epoch in which a working replica has chosen to step aside. The report is ignored in any
      *     other epoch, since the replicas that it counts on may have left. {@link #ANY_EPOCH} for all other reports
+     * @param successors the only replicas that may take over from a leader that steps aside; empty if any may
      */
-    public record Assignment(Uuid directory, Uuid topicId, int partitionId, int partitionEpoch) {
+    public record Assignment(
+            Uuid directory, Uuid topicId, int partitionId, int partitionEpoch, ReplicaList successors) {
         public static final int ANY_EPOCH = -1;
 
         public Assignment(Uuid directory, Uuid topicId, int partitionId) {
-            this(directory, topicId, partitionId, ANY_EPOCH);
+            this(directory, topicId, partitionId, ANY_EPOCH, ReplicaList.EMPTY);
+        }
+
+        private boolean allows(int successor) {
+            return successors.isEmpty() || successors.contains(successor);
         }
     }
 
@@ -93,6 +99,10 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Assignme
                 && assignment.partitionEpoch() != partition.partitionEpoch()) {
             return ErrorCode.INVALID_UPDATE_VERSION;
         }
+        if (!assignment.successors().isEmpty()
+                && !hasSuccessor(partition, assignment, input.image().nodes())) {
+            return ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE;
+        }
         if (partition.replicas().size() > 1 && input.sessions().hasFailed(brokerId, partition.directoryOf(brokerId))) {
             // A replica stays in a failed folder until its broker restarts. So this is a delayed copy of an earlier
             // report. Taken as news, it would mean an empty log, and a replica that lacks records could be elected.
@@ -101,6 +111,16 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Assignme
         }
         move(topic, assignment, input.image().nodes(), updates);
         return ErrorCode.NONE;
+    }
+
+    private boolean hasSuccessor(PartitionRegistration partition, Assignment assignment, NodesImage nodes) {
+        return partition.leader() == brokerId
+                && !partition
+                        .isr()
+                        .without(brokerId)
+                        .filter(assignment::allows)
+                        .filter(id -> nodes.isActive(id) && nodes.isOnline(id, partition.directoryOf(id)))
+                        .isEmpty();
     }
 
     private void move(TopicImage topic, Assignment assignment, NodesImage nodes, PartitionUpdates updates) {
@@ -118,7 +138,8 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Assignme
                     && assignment.directory().equals(DirectoryIds.LOST)
                     && !outOfSync.isr().isEmpty()
                     && moved.replicas().waitsOnlyFor(brokerId, partition.isr());
-            updates.alter(topic, id, outOfSync, needsRepair ? ReplicaList.of(brokerId) : ReplicaList.EMPTY);
+            ReplicaList doubted = needsRepair ? ReplicaList.of(brokerId) : ReplicaList.EMPTY;
+            updates.alter(topic, id, outOfSync, doubted, assignment::allows);
         } else if (nodes.isOnline(brokerId, former)
                 || (wasLost && nodes.broker(brokerId).heals())) {
             // A broker that heals tells of lost records when it registers.

@@ -13,6 +13,7 @@ import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.controller.image.TopicImage;
+import io.ottla.controller.image.TopicsImage;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +71,34 @@ public record ElectLeaders(Kind kind, Optional<List<Wanted>> wanted) implements 
                 .flatMap(outcome -> outcome.partitions().stream())
                 .anyMatch(result -> result.error().equals(Optional.of(REPORTS_DUE)));
         return isEarly ? new Decision.Rejected<>(REPORTS_DUE) : Decision.of(updates.records(), outcomes);
+    }
+
+    @Override
+    public boolean awaitsHandOvers() {
+        return true;
+    }
+
+    @Override
+    public List<Outcome> afterHandOvers(List<Outcome> planned, TopicsImage topics) {
+        return planned.stream()
+                .map(outcome -> new Outcome(
+                        outcome.topic(),
+                        outcome.partitions().stream()
+                                .map(result -> confirmed(result, topics.partition(outcome.topic(), result.partition())))
+                                .toList()))
+                .toList();
+    }
+
+    /** @param partition null if its topic was deleted during the hand-over */
+    private Result confirmed(Result planned, PartitionRegistration partition) {
+        if (kind != Kind.PREFERRED
+                || planned.error().isPresent()
+                || (partition != null && partition.isLedByPreferred())) {
+            return planned;
+        }
+        ErrorCode code =
+                partition == null ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE;
+        return new Result(planned.partition(), error(code, null));
     }
 
     private Outcome elect(Wanted one, TopicImage topic, Ballots ballots) {

@@ -29,6 +29,11 @@ public record PeriodicElection(ElectLeaders.Kind kind, TopicPartition after)
     }
 
     @Override
+    public boolean awaitsHandOvers() {
+        return true;
+    }
+
+    @Override
     public Decision<Optional<PeriodicElection>> decide(DecisionInput input) {
         TopicsImage topics = input.image().topics();
         if (kind == ElectLeaders.Kind.UNCLEAN && topics.counts().leaderless() == 0) {

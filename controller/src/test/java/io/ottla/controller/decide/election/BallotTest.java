@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.AbsentLog;
 import io.ottla.controller.image.DirectoryIds;
+import io.ottla.controller.image.HandOver;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
@@ -92,6 +93,7 @@ final class BallotTest {
                 LeaderRecoveryState.RECOVERED,
                 5,
                 5,
-                metadata.contains("noted") ? List.of(new AbsentLog(3, 2, 0)) : List.of());
+                metadata.contains("noted") ? List.of(new AbsentLog(3, 2, 0)) : List.of(),
+                HandOver.NONE);
     }
 }

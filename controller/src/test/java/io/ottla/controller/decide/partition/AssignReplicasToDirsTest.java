@@ -68,6 +68,30 @@ final class AssignReplicasToDirsTest {
         assertThat(cluster.partition("t", 0).directoryOf(1)).isEqualTo(DirectoryIds.LOST);
     }
 
+    @Test
+    void aLeaderThatStepsAsideIsFollowedByASuccessorThatItNames() {
+        cluster.withTopic("three", List.of(List.of(1, 2, 3)));
+
+        assertThat(stepAside("three", 3)).isEqualTo(ErrorCode.NONE);
+
+        assertThat(cluster.partition("three", 0).leader()).isEqualTo(3);
+        assertThat(cluster.partition("three", 0).isr()).isEqualTo(ReplicaList.of(2, 3));
+    }
+
+    @Test
+    void aLeaderStaysIfNoSuccessorThatItNamesCanLead() {
+        assertThat(stepAside("t", 3)).isEqualTo(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE);
+        assertThat(cluster.lastRecords()).isEmpty();
+    }
+
+    private ErrorCode stepAside(String name, int successor) {
+        Uuid id = cluster.image().topics().topic(name).id();
+        int partitionEpoch = cluster.partition(name, 0).partitionEpoch();
+        var report = new Assignment(DirectoryIds.LOST, id, 0, partitionEpoch, ReplicaList.of(successor));
+        return cluster.accept(new AssignReplicasToDirs(1, epoch(), List.of(report)))
+                .getFirst();
+    }
+
     /** After the failure of a disk, the replica begins again in another folder, with an empty log. */
     @Test
     void aReplicaRecreatedInAnotherFolderIsNoEligibleLeader() {

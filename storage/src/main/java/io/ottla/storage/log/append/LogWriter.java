@@ -4,6 +4,7 @@ import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.WrittenRange;
 import io.ottla.storage.log.environment.CacheClock;
 import io.ottla.storage.log.environment.LastWrites;
+import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.log.environment.StagedBatches;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.state.LogPreloads;
@@ -162,7 +163,9 @@ public final class LogWriter {
         CacheClock cacheClock = log.environment.cacheClock();
         cacheClock.passed(bytes);
         log.cached.noteWritten(log.logEndOffset(), cacheClock.age());
-        log.justUsed.noteWritten(log.logEndOffset(), log.environment.moment());
+        long steadyMs = log.environment.steadyMs();
+        log.justUsed.noteWritten(log.logEndOffset(), LogEnvironment.momentAt(steadyMs));
+        log.justChecked.noteWritten(log.logEndOffset(), LogEnvironment.instantAt(steadyMs));
         if (WrittenRange.completesStep(sizeBefore, active.sizeBytes())) {
             log.environment.writebacks().offer(log.partition, new SegmentPages(active).writtenSince(sizeBefore));
         }

@@ -25,6 +25,9 @@ import java.util.random.RandomGenerator;
 public final class LogEnvironment {
     private static final long CACHED_BYTES = 1L << 30;
 
+    /** Consumers get records without another check for up to this long after their write. */
+    private static final long UNCHECKED_MS_MAX = 500;
+
     private final FilePool files;
     private final PendingDeletions deletions;
     private final RandomGenerator random;
@@ -154,9 +157,18 @@ public final class LogEnvironment {
         return cacheClock;
     }
 
+    public long steadyMs() {
+        return jobs.requests().steadyMs();
+    }
+
     /** Counts the time in steps, of which two make {@link PageCache#TRUSTED_MS}. */
-    public long moment() {
-        return jobs.requests().steadyMs() / (PageCache.TRUSTED_MS / 2);
+    public static long momentAt(long steadyMs) {
+        return steadyMs / (PageCache.TRUSTED_MS / 2);
+    }
+
+    /** Counts the time in steps, of which two make {@link #UNCHECKED_MS_MAX}. */
+    public static long instantAt(long steadyMs) {
+        return steadyMs / (UNCHECKED_MS_MAX / 2);
     }
 
     public void useWritebacks(Writebacks given) {

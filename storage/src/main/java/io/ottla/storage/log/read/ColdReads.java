@@ -3,6 +3,7 @@ package io.ottla.storage.log.read;
 import io.ottla.storage.epoch.LeaderEpochCache;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.environment.CacheClock;
+import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.segment.CorruptLogException;
@@ -32,9 +33,6 @@ public final class ColdReads {
 
     private final LogState log;
     private final LogFlusher flusher;
-
-    /** Null until records were sent. */
-    private RepeatedReads repeated;
 
     public ColdReads(LogState log, LogFlusher flusher) {
         this.log = log;
@@ -78,6 +76,31 @@ public final class ColdReads {
         return startOffset >= log.localStartOffset() && startOffset < log.logEndOffset()
                 ? Optional.of(read(startOffset, Math.max(1, maxBytes), 0, ColdRead.Check.REPLICA))
                 : Optional.empty();
+    }
+
+    /**
+     * Returns the check that a slice must pass before it is sent. Empty for remote records, and for those that were just
+     * written, so readers at the log's end pay nothing. An earlier check does not count for a consumer, which may never
+     * ask again after a wrong byte.
+     *
+     * @param startOffset the offset by which the slice was found
+     * @param isForFollower true if the reader refuses a damaged batch, and asks again
+     */
+    public Optional<SliceCheck> beforeSending(long startOffset, LogSlice slice, boolean isForFollower) {
+        long steadyMs = log.environment.steadyMs();
+        long instant = LogEnvironment.instantAt(steadyMs);
+        boolean isTrusted = isForFollower
+                ? startOffset >= log.justUsed.writtenSince(LogEnvironment.momentAt(steadyMs))
+                        || log.justChecked.has(startOffset, slice.sizeInBytes(), instant)
+                : startOffset >= log.justChecked.writtenSince(instant);
+        if (isTrusted || startOffset < log.localStartOffset()) {
+            return Optional.empty();
+        }
+        int index = log.segments.floor(slice.segmentBaseOffset());
+        long endOffset = log.endOfSegment(index);
+        SegmentCheck.Expected expected = new SegmentCheck.Expected(
+                endOffset, endOffset, log.epochs.cache().copyFor(slice.segmentBaseOffset(), endOffset));
+        return Optional.of(new SliceCheck(log, log.segments.get(index), expected, startOffset, slice));
     }
 
     /** Returns a read of records in the log, cached or not, that only looks for damage. */
@@ -155,21 +178,6 @@ public final class ColdReads {
         log.dropLastWrite();
     }
 
-    /**
-     * Notes that a reader got the records from {@code startOffset} on. If it keeps asking for them, it probably finds
-     * them damaged, and they are checked.
-     *
-     * @param readerId the id of a follower's broker. All consumers share one other id
-     */
-    public void noteSent(int readerId, long startOffset, long steadyMs) {
-        if (repeated == null) {
-            repeated = new RepeatedReads(readerId);
-        }
-        if (repeated.isStuck(readerId, startOffset, steadyMs)) {
-            distrust();
-        }
-    }
-
     /** False if the files were compacted or truncated during the read, so that its result no longer applies. */
     public boolean isCurrent(ColdRead read) {
         return read.source().rewrites() == rewrites();
@@ -189,7 +197,7 @@ public final class ColdReads {
 
     /** Asks the kernel, unless the records were in memory a moment ago. So readers at the log's end never ask. */
     private boolean isEvicted(long offset, int index, int wanted) {
-        long moment = log.environment.moment();
+        long moment = LogEnvironment.momentAt(log.environment.steadyMs());
         if (log.justUsed.has(offset, wanted, moment)
                 || !log.environment.disk().pages().canTell()) {
             return false;
@@ -221,7 +229,11 @@ public final class ColdReads {
         }
         if (read.toOffset() > read.fromOffset()) {
             log.cached.noteRead(read.fromOffset(), read.toOffset(), read.maxBytes(), clock.age());
-            log.justUsed.noteRead(read.fromOffset(), read.toOffset(), read.maxBytes(), log.environment.moment());
+            long steadyMs = log.environment.steadyMs();
+            log.justUsed.noteRead(
+                    read.fromOffset(), read.toOffset(), read.maxBytes(), LogEnvironment.momentAt(steadyMs));
+            log.justChecked.noteRead(
+                    read.fromOffset(), read.toOffset(), read.maxBytes(), LogEnvironment.instantAt(steadyMs));
         }
 
         return Math.min(read.goodBytes(), read.maxBytes());

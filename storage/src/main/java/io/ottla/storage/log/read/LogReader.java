@@ -108,6 +108,7 @@ public final class LogReader {
     public boolean mayLackMarker(long startOffset, LogSlice slice) throws IOException {
         boolean isDoubtful = startOffset
                         < log.health.rebuild().map(Rebuild::nextOffset).orElse(0L)
+                || log.health.doubtedGaps().stream().anyMatch(gap -> gap.toOffset() > startOffset)
                 || log.health.damage().stream().anyMatch(range -> range.toOffset() > startOffset && endsSegment(range));
         if (slice.isEmpty() || !isDoubtful) {
             return false;

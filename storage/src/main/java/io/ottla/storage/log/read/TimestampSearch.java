@@ -6,8 +6,8 @@ public sealed interface TimestampSearch {
 
     record NothingFound() implements TimestampSearch {}
 
-    /** The first record that matches follows lost ones, which may match too. A repair may bring them back. */
-    record BehindDamage() implements TimestampSearch {}
+    /** Records may be missing that would change the result. A repair may bring them back. */
+    record AwaitsRepair() implements TimestampSearch {}
 
     /** Nothing was found yet, after much reading. Let the thread do other work, then go on from {@code nextOffset}. */
     record Unfinished(long nextOffset) implements TimestampSearch {}

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /**
  * How far a log can be trusted, and which of its offsets are damaged or missing. Belongs to the log's thread. The log
@@ -144,10 +145,6 @@ public final class LogHealth {
         return doubtedGaps;
     }
 
-    public boolean isInDoubtedGap(long offset) {
-        return !doubtedGaps.isEmpty() && doubtedGaps.stream().anyMatch(gap -> gap.contains(offset));
-    }
-
     public void doubt(List<OffsetRange> gaps) {
         doubtedGaps = List.copyOf(gaps);
     }
@@ -183,6 +180,13 @@ public final class LogHealth {
     /** True if the log is damaged, has a gap in doubt, or is being rebuilt. */
     public boolean mayLackRecords() {
         return isDamaged() || !doubtedGaps.isEmpty() || rebuild.isPresent();
+    }
+
+    /** True if offsets from {@code fromOffset} to before {@code toOffset} are damaged, in doubt, or not rebuilt yet. */
+    public boolean mayLackRecords(long fromOffset, long toOffset) {
+        return rebuild.filter(progress -> progress.nextOffset() < toOffset).isPresent()
+                || Stream.concat(damage.stream(), doubtedGaps.stream())
+                        .anyMatch(range -> range.fromOffset() < toOffset && range.toOffset() > fromOffset);
     }
 
     /** Forgets the damage and the doubts outside these offsets. */

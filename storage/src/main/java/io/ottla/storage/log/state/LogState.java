@@ -70,11 +70,14 @@ public final class LogState {
     /** Tells if the data folder has space for more records. */
     public final SpaceGauge space;
 
-    /** The records that need no check, and are probably in memory. */
+    /** The records that were written or checked once, and are probably in memory. */
     public final CachedOffsets cached;
 
-    /** The records that were in memory a moment ago. Its ages are {@link LogEnvironment#moment}s. */
+    /** The records that were in memory a moment ago. {@link LogEnvironment#momentAt} gives its ages. */
     public final CachedOffsets justUsed;
+
+    /** The records that were just written or checked. {@link LogEnvironment#instantAt} gives its ages. */
+    public final CachedOffsets justChecked;
 
     /** True if a reader has got records since the last write. It probably reads along. */
     private boolean wasRead;
@@ -113,7 +116,8 @@ public final class LogState {
         this.highWatermark = localStartOffset();
         checkOffsets(found.checkpoint().recoveryPoint());
         this.cached = new CachedOffsets(logEndOffset, environment.cacheClock().age());
-        this.justUsed = new CachedOffsets(logEndOffset, environment.moment());
+        this.justUsed = new CachedOffsets(logEndOffset, LogEnvironment.momentAt(environment.steadyMs()));
+        this.justChecked = new CachedOffsets(logEndOffset, LogEnvironment.instantAt(environment.steadyMs()));
         this.changed = !files.unchanged();
         this.epochs = new LogEpochs(found.epochs(), changed);
         this.namesChanged = changed;

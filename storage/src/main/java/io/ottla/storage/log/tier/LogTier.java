@@ -2,7 +2,6 @@ package io.ottla.storage.log.tier;
 
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.log.LogPast;
-import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.cut.LogRetention;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.state.LogGuard;
@@ -104,9 +103,7 @@ public final class LogTier {
         long endOffset = log.endOfSegment(index);
         if (endOffset <= log.logStartOffset()
                 || endOffset > Math.min(guard.lastStableOffset(), flusher.recoveryPoint())
-                || endOffset > log.health.rebuild().map(Rebuild::nextOffset).orElse(endOffset)
-                || log.health.damage().stream()
-                        .anyMatch(range -> range.fromOffset() < endOffset && range.toOffset() > baseOffset)) {
+                || log.health.mayLackRecords(baseOffset, endOffset)) {
             return Optional.empty();
         }
         return Optional.of(new SegmentUpload(

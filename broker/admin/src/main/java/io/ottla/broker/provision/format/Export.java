@@ -64,7 +64,7 @@ public final class Export {
                 .sorted()
                 .forEach(user ->
                         writeUser(user, acls.getOrDefault(user, List.of()), quotas.getOrDefault(user, Map.of())));
-        new TreeMap<>(found.groups()).forEach(this::writeGroup);
+        new TreeMap<>(found.groups()).forEach((name, group) -> writeGroup(name, group.own()));
     }
 
     public List<String> lines() {

@@ -61,21 +61,37 @@ public record IdleGroup(GroupOffsets group, String type) {
 
     /** The group's offsets in the topics that the user may see. */
     public Map<TopicPartition, Long> offsets() throws IOException {
-        Map<Uuid, String> names = new HashMap<>();
-        Topics.all(group.brokers()).topics().forEach(topic -> names.put(topic.topicId(), topic.name()));
         // The offsets of an open transaction are not final, so a preview cannot show them.
         var reply = group.read(true);
         if (reply.error() == ErrorCode.UNSTABLE_OFFSET_COMMIT) {
             throw new RefusedChangeException(
                     Kind.CONFLICT, title() + " has offsets in an open transaction: wait until it ends or times out");
         }
+        List<GroupOffsets.Offset> all = RefusedChangeException.check(title(), reply);
+        Map<Uuid, String> names = namesOfTopics(all);
         Map<TopicPartition, Long> offsets = new TreeMap<>();
-        for (GroupOffsets.Offset offset : RefusedChangeException.check(title(), reply)) {
+        for (GroupOffsets.Offset offset : all) {
             if (offset.next() >= 0) {
                 offset.named(names::get).ifPresent(name -> offsets.put(name, offset.next()));
             }
         }
         return offsets;
+    }
+
+    /** Asks only for the group's own topics, since a command may go through many groups. */
+    private Map<Uuid, String> namesOfTopics(List<GroupOffsets.Offset> offsets) throws IOException {
+        List<Uuid> ids = offsets.stream()
+                .filter(offset -> offset.partition().topic().isEmpty())
+                .map(GroupOffsets.Offset::topicId)
+                .distinct()
+                .toList();
+        Map<Uuid, String> names = new HashMap<>();
+        if (!ids.isEmpty()) {
+            Topics.withIds(group.brokers(), ids).topics().stream()
+                    .filter(topic -> topic.name() != null && !topic.name().isEmpty())
+                    .forEach(topic -> names.put(topic.topicId(), topic.name()));
+        }
+        return names;
     }
 
     /** Stores new offsets, and refuses unless each was stored. The refusal says how many were. */

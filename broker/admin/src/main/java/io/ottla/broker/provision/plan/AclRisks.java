@@ -1,10 +1,13 @@
 package io.ottla.broker.provision.plan;
 
+import io.ottla.controller.access.AccessPolicy;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.AclBook;
+import io.ottla.controller.access.AddressSamples;
 import io.ottla.controller.access.Asker;
-import io.ottla.controller.access.Hosts;
+import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.access.Ruling;
 import io.ottla.controller.access.Standing;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,11 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the changes of ACLs that lock their author out, or open a resource to all users. */
 public final class AclRisks {
     public static final String OPEN_KEY = "allow.everyone.if.no.acl.found";
+
+    private static final String EVERYONE = Declared.User.PRINCIPAL_TYPE + Acl.WILDCARD;
 
     private final Plan plan;
     private final List<Acl> present;
@@ -79,26 +85,40 @@ public final class AclRisks {
         List<Acl> changed = plan.changes().stream()
                 .flatMap(change -> clusterAclOf(change).stream())
                 .toList();
-        List<Acl> ofCluster = Stream.concat(present.stream().filter(AclRisks::isOfCluster), changed.stream())
+        List<Acl> ofCluster = present.stream().filter(AclRisks::isOfCluster).toList();
+        Map<String, List<String>> hosts = Stream.concat(ofCluster.stream(), changed.stream())
+                .collect(Collectors.groupingBy(Acl::principal, Collectors.mapping(Acl::host, Collectors.toList())));
+        List<Change> steps = clusterSteps();
+        List<AclBook> books = Stream.concat(
+                        Stream.of(AclBook.of(ofCluster)),
+                        steps.stream().map(Change::stage).distinct().map(stage -> after(ofCluster, steps, stage)))
                 .toList();
+        // All hosts count, since a denial for 10.0.0.0/8 also ends a right that was granted for 10.1.2.3.
+        var samples = new AddressSamples(
+                hosts.getOrDefault(EVERYONE, List.of()), address -> rulings(books, Asker.at(EVERYONE, address)));
         return changed.stream()
                 .map(Acl::principal)
                 .distinct()
-                .filter(principal -> isLockedOutAtSomeHost(principal, ofCluster))
+                .filter(principal -> samples.with(hosts.get(principal))
+                        .map(address -> rulings(books, Asker.at(principal, address)))
+                        .anyMatch(each ->
+                                each.getFirst().isAllowed() && !each.stream().allMatch(Ruling::isAllowed)))
                 .map(principal -> principal + " loses the right to change ACLs, unless it is a super user")
                 .toList();
     }
 
-    /** All hosts count, since a denial for 10.0.0.0/8 also ends a right that was granted for 10.1.2.3. */
-    private boolean isLockedOutAtSomeHost(String principal, List<Acl> ofCluster) {
-        List<String> hosts = ofCluster.stream()
-                .filter(acl -> acl.principal().equals(principal)
-                        || acl.principal().equals(Declared.User.PRINCIPAL_TYPE + Acl.WILDCARD))
-                .map(Acl::host)
+    /** Tells for each book if its ACLs let the client change ACLs. */
+    private static List<Ruling> rulings(List<AclBook> books, Asker asker) {
+        return books.stream()
+                .map(book -> AccessPolicy.ACLS_ALONE.ruling(
+                        book, asker, Operation.ALTER, ResourceKind.CLUSTER, ResourceKind.CLUSTER_NAME))
                 .toList();
-        return Hosts.distinguishable(hosts).stream()
-                .anyMatch(host -> lockout(new Standing(Asker.at(principal, host), false, false))
-                        .isPresent());
+    }
+
+    private List<Change> clusterSteps() {
+        return plan.changes().stream()
+                .filter(change -> clusterAclOf(change).isPresent())
+                .toList();
     }
 
     /** Names the resources that close or open to all users if the brokers set {@link #OPEN_KEY}. */
@@ -127,9 +147,7 @@ public final class AclRisks {
     /** Each stage counts: a first denial closes an open cluster before the author's own grant arrives. */
     private Optional<Change> lockout(Standing user) {
         List<Acl> ofCluster = present.stream().filter(AclRisks::isOfCluster).toList();
-        List<Change> steps = plan.changes().stream()
-                .filter(change -> clusterAclOf(change).isPresent())
-                .toList();
+        List<Change> steps = clusterSteps();
         if (!user.mayChangeAcls(AclBook.of(ofCluster))) {
             return Optional.empty();
         }

@@ -16,13 +16,12 @@ import java.util.SortedSet;
  * The state of a cluster, as far as it was asked for.
  *
  * @param topicDefaults the values of {@link #GUARDED_KEYS} for a topic without its own, as far as they are known
- * @param groups the own settings of each group
  * @param scramUsers the mechanisms for which each user has a password
  */
 public record Found(
         Map<String, Topic> topics,
         Map<String, String> topicDefaults,
-        Map<String, Map<String, String>> groups,
+        Map<String, Group> groups,
         List<Acl> acls,
         Map<Entity, Map<String, Double>> quotas,
         Map<String, Set<ScramMechanism>> scramUsers) {
@@ -32,10 +31,14 @@ public record Found(
             .sorted()
             .toList();
 
+    /** @param inherited the values that hold without an own one */
+    public record Group(Map<String, String> own, Map<String, String> inherited) {}
+
     /**
      * @param replicas the numbers of replicas that its partitions have, once the running moves have ended
      * @param own the settings of the topic itself
-     * @param inherited the values of the {@link #GUARDED_KEYS}, and of the fsync for acks=all, that {@code own} lacks
+     * @param inherited the values of the {@link #GUARDED_KEYS}, and of the fsync for acks=all, that hold without an own
+     *     one. A key of {@code own} may be missing, and then has the value in {@code topicDefaults}
      */
     public record Topic(
             int partitions, SortedSet<Integer> replicas, Map<String, String> own, Map<String, String> inherited) {

@@ -85,6 +85,7 @@ final class Planner {
         }
         for (Edit<String> edit : edits) {
             Optional<String> after = edit.after()
+                    .or(() -> Optional.ofNullable(present.inherited().get(edit.key())))
                     .or(() -> Optional.ofNullable(found.topicDefaults().get(edit.key())));
             Safeguard.harmInTopic(new Edit<>(edit.key(), present.effective(edit.key()), after))
                     .ifPresent(harm -> addHarm(topic, harm));
@@ -123,14 +124,16 @@ final class Planner {
     }
 
     private void planGroup(Declared.Group group, Map<String, String> wanted) {
-        Map<String, String> present = found.groups().getOrDefault(group.name(), Map.of());
-        List<Edit<String>> edits = withinReach(Edit.ofSettings(ConfigDefinitions.group(), present, wanted));
+        Found.Group present = found.groups().getOrDefault(group.name(), new Found.Group(Map.of(), Map.of()));
+        List<Edit<String>> edits = withinReach(Edit.ofSettings(ConfigDefinitions.group(), present.own(), wanted));
         if (!edits.isEmpty()) {
             var resource = new ConfigResource(ConfigResource.Type.GROUP, group.name());
             changes.add(new Change.Configure(group.place(), resource, edits));
         }
         for (Edit<String> edit : edits) {
-            Safeguard.harmInGroup(edit)
+            Optional<String> after = edit.after()
+                    .or(() -> Optional.ofNullable(present.inherited().get(edit.key())));
+            Safeguard.harmInGroup(new Edit<>(edit.key(), edit.before(), after))
                     .ifPresent(harm ->
                             harms.add(Problem.lasting(group.place(), "in the group " + group.name() + ", " + harm)));
         }

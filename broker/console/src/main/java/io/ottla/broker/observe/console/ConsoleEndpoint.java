@@ -20,6 +20,7 @@ import io.ottla.broker.observe.web.secure.ListenerLogins;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.refusal.Refusals;
+import io.ottla.broker.security.oauth.JwtRules;
 import io.ottla.broker.shard.Lazy;
 import io.ottla.controller.image.SecurityImage;
 import io.ottla.storage.budget.Sender;
@@ -96,8 +97,13 @@ public final class ConsoleEndpoint implements AutoCloseable {
     /**
      * @param security returns the cluster's current users
      * @param signOn empty without single sign-on
+     * @param tokenRules empty unless the listener itself checks tokens
      */
-    public record Logins(ListenerLogins ofListener, Supplier<SecurityImage> security, Optional<OidcSettings> signOn) {}
+    public record Logins(
+            ListenerLogins ofListener,
+            Supplier<SecurityImage> security,
+            Optional<OidcSettings> signOn,
+            Optional<JwtRules> tokenRules) {}
 
     private record Answer(int status, String type, byte[] body) {
         static Answer json(int status, byte[] json) {
@@ -216,7 +222,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
         if (logins.signOn().isEmpty()) {
             return Optional.empty();
         }
-        SingleSignOn signOn = new SingleSignOn(logins.signOn().get(), clockMs);
+        SingleSignOn signOn = new SingleSignOn(logins.signOn().get(), logins.tokenRules(), clockMs);
         server.threads().execute(signOn::tryProvider);
         return Optional.of(new SignOnRoutes(signOn, hosts, server.requestsMax()));
     }

@@ -117,12 +117,11 @@ final class ShardOrphans {
                 producer.transactionFirstOffset().orElseThrow());
     }
 
-    /** True if the transaction is still open, and no damage may hide a marker that a repair would bring back. */
+    /** True if the transaction is still open, and no repair may bring back its marker. */
     private boolean mayEnd(OpenTransaction transaction) {
         Partition partition = table.online(transaction.partition());
         return partition != null
-                && partition.log().health().damage().stream()
-                        .allMatch(damage -> damage.toOffset() <= transaction.firstOffset())
+                && !partition.log().health().mayLackRecords(transaction.firstOffset(), Long.MAX_VALUE)
                 && partition
                         .log()
                         .producers()

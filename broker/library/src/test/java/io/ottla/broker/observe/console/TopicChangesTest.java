@@ -79,6 +79,27 @@ class TopicChangesTest {
         user.await("/api/" + settings, setting);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "topics, ottla.acks.all.flush.enable, true, false",
+        "groups, ottla.share.dead.letters.enable, true, false",
+        "groups, ottla.share.retry.backoff.ms, 2000, 0"
+    })
+    void aKeyWithoutItsOwnValueShowsThatOfTheBroker(String kind, String key, String before, String value)
+            throws Exception {
+        var withSafeDefaults = ActionsTest.withConsole().set(Writes.KEY, "all").set("ottla.defaults", "ottla");
+        try (Ottla safe = Ottla.start(withSafeDefaults.build())) {
+            ConsoleUser owner = ConsoleUser.of(safe);
+            owner.createTopic("paid", 1);
+            String settings = kind + "/paid/settings";
+            String named = "'name':'" + key + "','value':'";
+
+            assertAnswer(owner.get("/api/" + settings + "?changeable"), 200, named + before + "'");
+            var plan = owner.preview(settings, "{" + named + value + "'}");
+            assertAnswer(owner.apply(settings, plan.body()), 200, "'before':'" + before + "'");
+        }
+    }
+
     @Test
     void partitionsAreAddedOnce() throws Exception {
         user.createTopic("narrow", 2);

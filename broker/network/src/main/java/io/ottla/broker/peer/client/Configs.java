@@ -59,6 +59,19 @@ public final class Configs {
             return values(each -> true);
         }
 
+        /** Returns the values that would hold without the resource's own, as far as the synonyms tell them. */
+        public Map<String, String> inherited() {
+            Map<String, String> values = values(entry -> !isOwn(entry));
+            entries.stream()
+                    .filter(this::isOwn)
+                    .forEach(entry -> entry.synonyms().stream()
+                            .filter(synonym -> synonym.source() != entry.configSource())
+                            .findFirst()
+                            .map(synonym -> synonym.value())
+                            .ifPresent(value -> values.put(entry.name(), value)));
+            return values;
+        }
+
         /** Tells if a value is set for this very resource. */
         public boolean isOwn(DescribeConfigsResourceResult entry) {
             return entry.configSource() == ownSource(resource).id();
@@ -84,17 +97,28 @@ public final class Configs {
      */
     public static List<Reply<Described>> describe(
             BrokerCalls brokers, List<ConfigResource> resources, List<String> keys) throws IOException {
+        return describe(brokers, resources, keys, false);
+    }
+
+    /** Like {@link #describe}, but each key comes with the values that it overrides. */
+    public static List<Reply<Described>> withSynonyms(
+            BrokerCalls brokers, List<ConfigResource> resources, List<String> keys) throws IOException {
+        return describe(brokers, resources, keys, true);
+    }
+
+    private static List<Reply<Described>> describe(
+            BrokerCalls brokers, List<ConfigResource> resources, List<String> keys, boolean withSynonyms)
+            throws IOException {
         List<Reply<Described>> all = new ArrayList<>();
         for (List<ConfigResource> some : Parts.ofAtMost(RESOURCES_OF_REQUEST_MAX, resources)) {
-            all.addAll(describe(brokers, new DescribeConfigsRequest(), some, keys));
+            all.addAll(describe(brokers, new DescribeConfigsRequest().includeSynonyms(withSynonyms), some, keys));
         }
         return all;
     }
 
     /** Describes all keys, each with the values that it overrides. */
     public static Reply<Described> withSynonyms(BrokerCalls brokers, ConfigResource resource) throws IOException {
-        return describe(brokers, new DescribeConfigsRequest().includeSynonyms(true), List.of(resource), null)
-                .getFirst();
+        return withSynonyms(brokers, List.of(resource), null).getFirst();
     }
 
     private static List<Reply<Described>> describe(

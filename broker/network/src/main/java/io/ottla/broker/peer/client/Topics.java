@@ -178,12 +178,24 @@ public final class Topics {
     }
 
     public static Reply<Void> delete(BrokerCalls brokers, Uuid topicId, int timeoutMs) throws IOException {
+        return deleteAll(brokers, List.of(topicId), timeoutMs)
+                .values()
+                .iterator()
+                .next();
+    }
+
+    /** Deletes topics in one request, so that coordinators search their groups once for all. Returns the replies by id. */
+    public static Map<Uuid, Reply<Void>> deleteAll(BrokerCalls brokers, List<Uuid> ids, int timeoutMs)
+            throws IOException {
         var request = new DeleteTopicsRequest()
-                .topics(List.of(new DeleteTopicState().name(null).topicId(topicId)))
+                .topics(ids.stream()
+                        .map(id -> new DeleteTopicState().name(null).topicId(id))
+                        .toList())
                 .timeoutMs(timeoutMs);
-        var result = brokers.askOnce(BrokerCalls.ANY, request, DeleteTopicsResponse.class)
+        Map<Uuid, Reply<Void>> replies = new LinkedHashMap<>();
+        brokers.askOnce(BrokerCalls.ANY, request, DeleteTopicsResponse.class)
                 .responses()
-                .getFirst();
-        return Reply.of(result.errorCode(), result.errorMessage());
+                .forEach(each -> replies.put(each.topicId(), Reply.of(each.errorCode(), each.errorMessage())));
+        return replies;
     }
 }

@@ -39,7 +39,7 @@ final class AnswersOfAny {
             return remembered;
         }
         boolean found = find.test(question);
-        if (now.answers().size() < ANSWERS_MAX) {
+        if (now.answers().size() < ANSWERS_MAX && question.asker().principal().length() <= Rulings.USER_CHARS_MAX) {
             now.answers().put(question, found);
         }
         return found;

@@ -101,6 +101,9 @@ final class AuditLog {
         }
         if (isNewSecond || logged < LINES_MAX) {
             LOG.info("{}", line("is refused", ruling, asked));
+        } else if (logged == LINES_MAX) {
+            // Their number follows only with the next refusal, which may never come.
+            LOG.info("Further refusals of this second are only counted");
         }
     }
 

@@ -22,6 +22,9 @@ final class Rulings {
     /** The longest name of a topic. Rulings on longer names are not remembered. */
     static final int NAME_CHARS_MAX = 249;
 
+    /** Nor are those for users with longer names, which a token may make as long as it likes. */
+    static final int USER_CHARS_MAX = 500;
+
     private volatile Known known = new Known(AclBook.EMPTY, new ConcurrentHashMap<>());
 
     /**
@@ -66,7 +69,8 @@ final class Rulings {
             }
         }
         Ruling found = find.get();
-        if (question.name().length() <= NAME_CHARS_MAX) {
+        if (question.name().length() <= NAME_CHARS_MAX
+                && question.principal().name().length() <= USER_CHARS_MAX) {
             remember(now, acls, question, found);
         }
         return found;

@@ -7,6 +7,7 @@ import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
+import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.budget.Sender;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
@@ -45,6 +46,20 @@ public record AuditedController(ActiveController controller, Actor actor) implem
                     ? MetadataLines.of(actor, input.image(), accepted.records())
                     : List.of();
             return decision;
+        }
+
+        @Override
+        public boolean awaitsHandOvers() {
+            return command.awaitsHandOvers();
+        }
+
+        @Override
+        public R afterHandOvers(R planned, TopicsImage topics) {
+            R result = command.afterHandOvers(planned, topics);
+            if (!result.equals(planned)) {
+                lines = lines.stream().map(AuditLine::unconfirmed).toList();
+            }
+            return result;
         }
 
         @Override

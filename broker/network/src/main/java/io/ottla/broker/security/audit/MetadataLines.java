@@ -5,6 +5,7 @@ import io.ottla.controller.decide.SchemasTopic;
 import io.ottla.controller.image.ClientQuotasImage;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.controller.image.HandOver;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ScramMechanism;
 import io.ottla.controller.image.SecurityImage;
@@ -116,6 +117,11 @@ final class MetadataLines {
             lines.add(line.apply("replicas-assigned").with("from", target(was)).with("to", target(is)));
         } else if (was.leader() != is.leader()) {
             lines.add(line.apply("leader-elected").with("from", was.leader()).with("to", is.leader()));
+        } else if (is.handOver() == HandOver.NEXT_LEADER && was.isr().equals(is.isr())) {
+            // The reply, and so this line, waits for the election.
+            lines.add(line.apply("leader-elected")
+                    .with("from", was.leader())
+                    .with("to", is.replicas().get(0)));
         }
     }
 

@@ -41,6 +41,12 @@ final class SaslLogin implements Login {
      */
     private static final int ELEMENTS_MAX = 16;
 
+    /** Larger messages wait for the heap that their check takes. */
+    private static final int SMALL_MESSAGE_BYTES_MAX = 4 << 10;
+
+    /** The check of a message makes so many copies: as bytes, as text, in parts, and decoded. */
+    private static final int COPIES_IN_CHECK = 8;
+
     private static final String UNREADABLE = "its login cannot be read";
 
     private final SaslSettings settings;
@@ -99,17 +105,26 @@ final class SaslLogin implements Login {
 
     /** Runs a step of the login, on a thread of its own if it may wait. Until it ends, no other frame is read. */
     private void step(Exchange exchange, Runnable work) {
-        if (!session.mayWait()) {
-            work.run();
-            return;
-        }
-        exchange.await(() -> {
+        Runnable checked = () -> {
             try {
                 work.run();
             } catch (MalformedMessage e) {
                 close(exchange, Cause.REQUEST_UNREADABLE, UNREADABLE);
             }
-        });
+        };
+        if (exchange.frameBytes() > SMALL_MESSAGE_BYTES_MAX) {
+            exchange.awaitLoginHeap((long) COPIES_IN_CHECK * exchange.frameBytes(), checked);
+        } else if (session.mayWait()) {
+            exchange.await(checked);
+        } else {
+            checked.run();
+        }
+    }
+
+    private Step pass(Exchange exchange, ByteBuffer message) {
+        Step step = session.step(copy(message), exchange.receivedAtNs());
+        exchange.keepLogin(session.heapBytes());
+        return step;
     }
 
     private boolean admitsRequest(Exchange exchange, RequestHandler handler) {
@@ -195,7 +210,7 @@ final class SaslLogin implements Login {
         }
         SaslAuthenticateResponse response = new SaslAuthenticateResponse();
         SaslMechanism mechanism = session.mechanism();
-        switch (session.step(copy(request.authBytes()), exchange.receivedAtNs())) {
+        switch (pass(exchange, request.authBytes())) {
             case Step.Challenge next ->
                 exchange.answer(
                         answer(ApiKey.SASL_AUTHENTICATE, prefix, response.authBytes(ByteBuffer.wrap(next.message()))));
@@ -218,7 +233,7 @@ final class SaslLogin implements Login {
     /** Takes a message without a header. Clients send such messages after version 0 of SaslHandshake. */
     private void takeBare(Exchange exchange) {
         SaslMechanism mechanism = session.mechanism();
-        switch (session.step(copy(exchange.bytes()), exchange.receivedAtNs())) {
+        switch (pass(exchange, exchange.bytes())) {
             case Step.Challenge next -> exchange.answer(new Answer.Send(new BareMessage(next.message()), 0));
             case Step.LoggedIn done -> {
                 accept(exchange, mechanism);

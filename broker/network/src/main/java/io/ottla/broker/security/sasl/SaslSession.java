@@ -24,10 +24,16 @@ final class SaslSession {
     /** The shortest time between two repeated logins. */
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A running login keeps its messages in up to three texts, each of which may take two bytes for a character. */
+    private static final int COPIES_WHILE_RUNNING = 6;
+
     private final SaslSettings settings;
     private final Function<SaslMechanism, SaslServer> servers;
     private State state = new State.Unknown();
     private OptionalLong lastAgainNs = OptionalLong.empty();
+
+    /** The size of the client's messages in the latest login. */
+    private long messageBytes;
 
     private sealed interface State {
         record Unknown() implements State {}
@@ -113,6 +119,7 @@ final class SaslSession {
             before = Optional.of(known);
             lastAgainNs = OptionalLong.of(nowNs);
         }
+        messageBytes = 0;
         Optional<State.Known> same = before;
         Optional<SaslMechanism> chosen = SaslMechanism.named(mechanismName)
                 .filter(settings.mechanisms()::contains)
@@ -131,6 +138,7 @@ final class SaslSession {
     /** Takes a message of the mechanism. Called while the login {@link #isRunning}. */
     Step step(byte[] message, long nowNs) {
         State.Running running = (State.Running) state;
+        messageBytes += message.length;
         Step step = running.server().step(message);
         if (step instanceof Step.LoggedIn done && isOther(running.before(), done.user())) {
             step = new Step.Refused("Authentication failed: a connection cannot change its user");
@@ -147,6 +155,14 @@ final class SaslSession {
             case Step.Refused refused -> state = new State.Over();
         }
         return step;
+    }
+
+    /** The heap that the client's messages still take. Only the login of a plug-in or of Kerberos keeps them after its end. */
+    long heapBytes() {
+        if (state instanceof State.Known known) {
+            return known.client().login().orElseThrow() instanceof FinishedLogin ? 0 : 2 * messageBytes;
+        }
+        return isRunning() ? COPIES_WHILE_RUNNING * messageBytes : 0;
     }
 
     /** The session that the last login has begun. Called after {@link Step.LoggedIn}. */

@@ -81,11 +81,13 @@ class AuditLogTest {
     void refusalsBeyondTheLimitAreCounted() {
         try (LogLines log = new LogLines("kafka.authorizer.logger")) {
             refuse(AuditLog.LINES_MAX + 5);
-            assertThat(log.lines()).hasSize(AuditLog.LINES_MAX);
+            assertThat(log.lines())
+                    .hasSize(AuditLog.LINES_MAX + 1)
+                    .endsWith("Further refusals of this second are only counted");
 
             nowNs += TimeUnit.SECONDS.toNanos(1);
             refuse(1);
-            assertThat(log.lines()).hasSize(AuditLog.LINES_MAX + 2).contains("5 more refusals were not logged");
+            assertThat(log.lines()).hasSize(AuditLog.LINES_MAX + 3).contains("5 more refusals were not logged");
         }
     }
 

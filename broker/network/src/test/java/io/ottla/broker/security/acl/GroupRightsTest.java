@@ -90,6 +90,29 @@ class GroupRightsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "Group:payments, /payments, true",
+        "Group:/payments, /payments, true",
+        "Group:shop/payments, /shop/payments, true",
+        "Group:payments, /shop/payments, false",
+        "Group:/payments, payments, false"
+    })
+    void anAclNeedsNoFirstSlashOfAGroupsPath(String principal, String group, boolean binds) {
+        add(Acl.ALLOW, principal, "*");
+        assertThat(mayWrite(memberOf(group))).isEqualTo(binds);
+
+        add(Acl.ALLOW, "User:*", "*");
+        add(Acl.DENY, principal, "*");
+        assertThat(mayWrite(memberOf(group))).isEqualTo(!binds);
+    }
+
+    @Test
+    void aSuperUsersGroupNeedsNoFirstSlash() {
+        assertThat(mayWrite(memberOf("/admins"))).isTrue();
+        assertThat(mayWrite(memberOf("/shop/admins"))).isFalse();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"User:alice", "User:*", "Group:payments"})
     void aDenialForAGroupPrevailsOverEachGrant(String granted) {
         add(Acl.ALLOW, granted, "*");

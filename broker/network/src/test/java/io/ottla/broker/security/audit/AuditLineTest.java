@@ -13,6 +13,7 @@ import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
 import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.TopicsImage;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.storage.json.Json;
 import io.ottla.wire.api.ErrorCode;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lines with odd texts, and lines about changes that may not have happened. */
 class AuditLineTest {
@@ -48,6 +50,45 @@ class AuditLineTest {
                 .containsEntry("user", "User:alice")
                 .containsEntry("group", name)
                 .containsEntry("long", "x".repeat(AuditLine.CHARS_MAX) + "...");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aChangeIsUnconfirmedIfAHandOverHasSpoiltIt(boolean hasSucceeded) {
+        ActiveController handingOver = new ActiveController() {
+            @Override
+            public <R> void submit(Command<R> command, CommandReply<R> reply) {
+                command.decide(new DecisionInput(ClusterImage.empty("c"), 0, 0, null, null, null, null, null))
+                        .tell(
+                                planned -> reply.done(command.afterHandOvers(planned, TopicsImage.EMPTY)),
+                                reply::refused);
+            }
+        };
+        Command<Boolean> command = new Command<>() {
+            @Override
+            public Decision<Boolean> decide(DecisionInput input) {
+                return Decision.of(List.of(new VersionedRecord(ACL.toRecord(Uuid.ZERO), 0)), true);
+            }
+
+            @Override
+            public Boolean afterHandOvers(Boolean planned, TopicsImage topics) {
+                return hasSucceeded;
+            }
+        };
+
+        new AuditedController(handingOver, ALICE).submit(command, new CommandReply<>() {
+            @Override
+            public void done(Boolean reply) {
+                assertThat(reply).isEqualTo(hasSucceeded);
+            }
+
+            @Override
+            public void refused(ApiError error) {
+                throw new AssertionError("the command was accepted");
+            }
+        });
+
+        assertThat(log.lines()).singleElement().matches(line -> line.contains("unconfirmed") != hasSucceeded);
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
@@ -22,6 +23,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -79,11 +81,16 @@ public final class GroupListing {
 
     /** Asks only the coordinators of these groups, so other brokers may be away. */
     private Collection<Found> named(List<String> ids) throws IOException {
+        Map<Integer, Map<String, Found>> byCoordinator = new HashMap<>();
         List<Found> groups = new ArrayList<>();
         for (String id : new TreeSet<>(ids)) {
-            groups.add(listedBy(valueOf(Groups.coordinatorOf(brokers, id), id))
-                    .filter(found -> found.group().id().equals(id))
-                    .findFirst()
+            int coordinator = valueOf(Groups.coordinatorOf(brokers, id), id);
+            if (!byCoordinator.containsKey(coordinator)) {
+                Map<String, Found> listed = new HashMap<>();
+                listedBy(coordinator).forEach(found -> listed.put(found.group().id(), found));
+                byCoordinator.put(coordinator, listed);
+            }
+            groups.add(Optional.ofNullable(byCoordinator.get(coordinator).get(id))
                     .orElseThrow(() -> new LastingException(
                             "there is no group '" + id + "'; 'ottla groups list' shows the groups")));
         }
@@ -109,21 +116,39 @@ public final class GroupListing {
 
     private List<GroupReport> withOffsets(Collection<Found> groups) throws IOException {
         Map<String, Map<TopicPartition, GroupOffsets.Row>> offsets = new HashMap<>();
-        for (var held : groups.stream()
-                .collect(Collectors.groupingBy(Found::coordinator))
-                .entrySet()) {
-            GroupOffsets.ofAll(
-                            brokers,
-                            held.getKey(),
-                            held.getValue().stream().map(Found::group).toList())
-                    .forEach((id, reply) -> offsets.put(id, byPartition(reply.isOk() ? reply.value() : List.of())));
+        offsetsOf(groups)
+                .forEach((id, reply) -> offsets.put(id, byPartition(reply.isOk() ? reply.value() : List.of())));
+        return reports(groups, Map.of(), offsets);
+    }
+
+    private Map<String, Reply<List<GroupOffsets.Row>>> offsetsOf(Collection<Found> groups) throws IOException {
+        Map<String, Reply<List<GroupOffsets.Row>>> offsets = new TreeMap<>();
+        for (var held : byCoordinator(groups).entrySet()) {
+            offsets.putAll(GroupOffsets.ofAll(brokers, held.getKey(), held.getValue()));
         }
+        return offsets;
+    }
+
+    private static Map<Integer, List<Groups.Listed>> byCoordinator(Collection<Found> groups) {
+        return groups.stream()
+                .collect(Collectors.groupingBy(
+                        Found::coordinator, Collectors.mapping(Found::group, Collectors.toList())));
+    }
+
+    private List<GroupReport> reports(
+            Collection<Found> groups,
+            Map<String, List<GroupMembers.Member>> members,
+            Map<String, Map<TopicPartition, GroupOffsets.Row>> offsets)
+            throws IOException {
         var ends = ends(offsets.values().stream()
                 .flatMap(rows -> rows.keySet().stream())
                 .collect(Collectors.toSet()));
         return groups.stream()
                 .map(found -> GroupReport.of(
-                        found, List.of(), offsets.getOrDefault(found.group().id(), Map.of()), ends))
+                        found,
+                        members.getOrDefault(found.group().id(), List.of()),
+                        offsets.getOrDefault(found.group().id(), Map.of()),
+                        ends))
                 .toList();
     }
 
@@ -136,22 +161,33 @@ public final class GroupListing {
     }
 
     private List<GroupReport> withMembers(Collection<Found> groups) throws IOException {
-        List<GroupReport> described = new ArrayList<>();
-        for (Found found : groups) {
-            String id = found.group().id();
-            var group = new GroupOffsets(
-                    brokers, found.coordinator(), id, found.group().isShare());
-            var offsets = byPartition(valueOf(group.rows(false), id));
-            described.add(GroupReport.of(found, members(found), offsets, ends(offsets.keySet())));
+        Map<String, Map<TopicPartition, GroupOffsets.Row>> offsets = new HashMap<>();
+        for (var reply : offsetsOf(groups).entrySet()) {
+            offsets.put(reply.getKey(), byPartition(valueOf(reply.getValue(), reply.getKey())));
         }
-        return described;
+        Map<String, List<GroupMembers.Member>> members = new HashMap<>();
+        for (var held : byCoordinator(groups).entrySet()) {
+            members.putAll(membersAt(held.getKey(), held.getValue()));
+        }
+        return reports(groups, members, offsets);
     }
 
-    private List<GroupMembers.Member> members(Found found) throws IOException {
-        String id = found.group().id();
-        var replies = new GroupMembers(brokers, found.coordinator(), ConsumerMetadata::assignment)
-                .describe(found.group().type(), List.of(id));
-        return valueOf(replies.getFirst(), id).members();
+    private Map<String, List<GroupMembers.Member>> membersAt(int coordinator, List<Groups.Listed> groups)
+            throws IOException {
+        var asked = new GroupMembers(brokers, coordinator, ConsumerMetadata::assignment);
+        Map<String, List<String>> byType = groups.stream()
+                .collect(Collectors.groupingBy(
+                        Groups.Listed::type, Collectors.mapping(Groups.Listed::id, Collectors.toList())));
+        Map<String, List<GroupMembers.Member>> members = new HashMap<>();
+        for (var ofType : byType.entrySet()) {
+            for (List<String> ids : Parts.ofAtMost(GroupOffsets.GROUPS_OF_REQUEST_MAX, ofType.getValue())) {
+                for (Reply<GroupMembers.Group> reply : asked.describe(ofType.getKey(), ids)) {
+                    String id = reply.value().id();
+                    members.put(id, valueOf(reply, id).members());
+                }
+            }
+        }
+        return members;
     }
 
     private Map<TopicPartition, GroupOffsets.Row> byPartition(List<GroupOffsets.Row> rows) {

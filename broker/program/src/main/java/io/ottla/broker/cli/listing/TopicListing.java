@@ -34,8 +34,10 @@ public record TopicListing(BrokerCalls brokers) {
 
     /** Returns these topics. Fails if a topic is missing or hidden. */
     public static List<MetadataResponseTopic> named(BrokerCalls brokers, List<String> names) throws IOException {
+        Map<String, Integer> places = new HashMap<>();
+        names.forEach(name -> places.putIfAbsent(name, places.size()));
         List<MetadataResponseTopic> topics = Topics.named(brokers, names).topics().stream()
-                .sorted(Comparator.comparingInt(topic -> names.indexOf(topic.name())))
+                .sorted(Comparator.comparingInt(topic -> places.getOrDefault(topic.name(), -1)))
                 .toList();
         for (MetadataResponseTopic topic : topics) {
             Reply.of(topic.errorCode(), null)

@@ -19,8 +19,13 @@ import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Grants and revokes the rights of a user or a group, and checks that the other ACLs do not undo the change. For one use. */
@@ -43,13 +48,15 @@ public final class AclChanges {
 
     public void grant(List<Acl> wanted) throws IOException, InterruptedException {
         List<Change> changes = new ArrayList<>();
+        Set<Acl> existing = Set.copyOf(present);
+        var denials = byResourceName(Acl.DENY, present);
         for (Acl acl : wanted) {
-            if (present.contains(acl)) {
+            if (existing.contains(acl)) {
                 outcome.note("this ACL exists already: " + AclWords.of(acl));
             } else {
                 changes.add(new Change.AddAcl(Outcome.PLACE, grantee.name(), acl));
             }
-            for (Acl denial : bearingOn(acl, Acl.DENY, present)) {
+            for (Acl denial : bearingOn(acl, denials)) {
                 if (covers(denial, acl) && denial.host().equals(Acl.WILDCARD) && hasOperationsOf(denial, acl)) {
                     outcome.harm("the grant has no effect while this ACL exists: " + AclWords.of(denial));
                 } else {
@@ -66,10 +73,9 @@ public final class AclChanges {
     /** Removes these grants, also where they are limited to a host. */
     public void revoke(List<Acl> unwanted) throws IOException, InterruptedException {
         List<Acl> removed = new ArrayList<>();
+        Map<Acl, List<Acl>> byRight = present.stream().collect(Collectors.groupingBy(AclChanges::forAllHosts));
         for (Acl acl : unwanted) {
-            List<Acl> same = present.stream()
-                    .filter(each -> forAllHosts(each).equals(acl))
-                    .toList();
+            List<Acl> same = byRight.getOrDefault(acl, List.of());
             removed.addAll(same);
             if (same.isEmpty()) {
                 outcome.problem("there is no such ACL: " + AclWords.of(acl) + "; 'ottla acls list' shows the ACLs");
@@ -80,18 +86,20 @@ public final class AclChanges {
 
     /** Leaves the denials, whose removal would give rights. */
     public void revokeAll() throws IOException, InterruptedException {
-        List<Acl> grants = present.stream()
-                .filter(acl -> grantee.owns(acl) && acl.permissionType() == Acl.ALLOW)
-                .toList();
+        List<Acl> grants = present.stream().filter(this::isOwnGrant).toList();
         if (grants.isEmpty()) {
             outcome.problem("no ACL grants " + grantee.name() + " a right; 'ottla acls list' shows the ACLs");
         }
         remove(grants, List.of());
         if (outcome.isSuccess()) {
             present.stream()
-                    .filter(acl -> grantee.isSubjectTo(acl) && !grants.contains(acl))
+                    .filter(acl -> grantee.isSubjectTo(acl) && !isOwnGrant(acl))
                     .forEach(acl -> outcome.note("this ACL remains: " + AclWords.of(acl)));
         }
+    }
+
+    private boolean isOwnGrant(Acl acl) {
+        return grantee.owns(acl) && acl.permissionType() == Acl.ALLOW;
     }
 
     /** @param ended the rights that the user must lack afterwards */
@@ -102,9 +110,10 @@ public final class AclChanges {
                         .toList(),
                 "Removed the ACL: ");
         List<Acl> left = new ArrayList<>(present);
-        left.removeAll(removed);
+        left.removeAll(Set.copyOf(removed));
+        var grants = byResourceName(Acl.ALLOW, left);
         for (Acl acl : ended) {
-            for (Acl grant : bearingOn(acl, Acl.ALLOW, left)) {
+            for (Acl grant : bearingOn(acl, grants)) {
                 if (covers(grant, acl) && hasOperationsOf(grant, acl)) {
                     outcome.problem(grantee.name() + " keeps the right by this ACL: " + AclWords.of(grant));
                 } else {
@@ -190,10 +199,24 @@ public final class AclChanges {
         }
     }
 
-    /** The grantee's ACLs that have the operation of {@code acl}, for some of its resources. */
-    private List<Acl> bearingOn(Acl acl, byte permission, List<Acl> all) {
+    /** The ACLs with this permission that apply to the grantee. */
+    private NavigableMap<String, List<Acl>> byResourceName(byte permission, List<Acl> all) {
         return all.stream()
-                .filter(other -> other.permissionType() == permission && grantee.isSubjectTo(other))
+                .filter(acl -> acl.permissionType() == permission && grantee.isSubjectTo(acl))
+                .collect(Collectors.groupingBy(Acl::resourceName, TreeMap::new, Collectors.toList()));
+    }
+
+    /** The ACLs that have the operation of {@code acl}, for some of its resources. */
+    private static List<Acl> bearingOn(Acl acl, NavigableMap<String, List<Acl>> byName) {
+        String name = acl.resourceName();
+        Stream<String> wider = IntStream.rangeClosed(0, name.length()).mapToObj(end -> name.substring(0, end));
+        String start = isForAll(acl) ? "" : name;
+        Stream<String> narrower = Stream.iterate(
+                byName.ceilingKey(start), other -> other != null && other.startsWith(start), byName::higherKey);
+        return Stream.concat(Stream.of(Acl.WILDCARD), Stream.concat(wider, narrower))
+                .distinct()
+                .flatMap(other -> byName.getOrDefault(other, List.of()).stream())
+                .sorted(AccessListing.ORDER)
                 .filter(other -> covers(other, acl) || covers(acl, other))
                 .filter(other -> hasOperationsOf(other, acl) || hasOperationsOf(acl, other))
                 .toList();

@@ -8,6 +8,7 @@ import io.ottla.terminal.Table;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -57,10 +58,10 @@ public final class Outcome {
         changes.add(new Done(action, name, text));
     }
 
-    /** Appends to the text of the change with this name. */
-    void addDetails(String name, String details) {
+    /** Appends to the texts of the changes with these names. */
+    void addDetails(Map<String, String> byName) {
         changes.replaceAll(
-                done -> done.name().equals(name) ? new Done(done.action(), name, done.text() + details) : done);
+                done -> new Done(done.action(), done.name(), done.text() + byName.getOrDefault(done.name(), "")));
     }
 
     void note(String text) {

@@ -7,6 +7,7 @@ import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
@@ -36,6 +37,7 @@ import java.util.stream.Collectors;
 /** Creates, alters and deletes topics. All topics of a command are checked before the first is changed. */
 public record TopicChanges(CommandClient client, ClientClock clock, Outcome outcome) {
     private static final int CONTROLLER_TIMEOUT_MS = 20_000;
+    private static final int DELETIONS_OF_REQUEST_MAX = 1_000;
     private static final long LEADERS_TIMEOUT_MS = 20_000;
 
     /** @param skipsExisting true if a topic that exists is no problem */
@@ -55,8 +57,8 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
             confirmation.await(
                     "the new topics with their leaders",
                     (broker, address) -> visible(broker, created).stream().allMatch(TopicChanges::hasLeaders));
-            awaitLeaders(created, "topics")
-                    .forEach(topic -> outcome.addDetails(topic.name(), " with " + shapeOf(topic)));
+            outcome.addDetails(awaitLeaders(created, "topics").stream()
+                    .collect(Collectors.toMap(MetadataResponseTopic::name, topic -> " with " + shapeOf(topic))));
         }
     }
 
@@ -181,19 +183,33 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
             return;
         }
         Set<Uuid> deleted = new HashSet<>();
-        for (MetadataResponseTopic topic : topics) {
-            Reply<Void> reply = Topics.delete(client, topic.topicId(), CONTROLLER_TIMEOUT_MS);
-            if (!reply.isOk()) {
-                outcome.problem("cannot delete the topic " + topic.name() + ": " + reply.reason());
-                break;
+        for (List<MetadataResponseTopic> some : Parts.ofAtMost(DELETIONS_OF_REQUEST_MAX, topics)) {
+            if (outcome.isSuccess()) {
+                deleted.addAll(deleteAtOnce(some));
             }
-            deleted.add(topic.topicId());
-            outcome.done("delete-topic", topic.name(), "Deleted the topic " + topic.name());
         }
         confirmation.await(
                 "the deletion",
                 (broker, address) ->
                         visible(broker, names).stream().noneMatch(topic -> deleted.contains(topic.topicId())));
+    }
+
+    /** Returns the ids of the deleted topics. */
+    private Set<Uuid> deleteAtOnce(List<MetadataResponseTopic> topics) throws IOException {
+        var replies = Topics.deleteAll(
+                client, topics.stream().map(MetadataResponseTopic::topicId).toList(), CONTROLLER_TIMEOUT_MS);
+        Reply<Void> missing = Reply.of(ErrorCode.UNKNOWN_SERVER_ERROR.code(), "the broker's response leaves it out");
+        Set<Uuid> deleted = new HashSet<>();
+        for (MetadataResponseTopic topic : topics) {
+            Reply<Void> reply = replies.getOrDefault(topic.topicId(), missing);
+            if (reply.isOk()) {
+                deleted.add(topic.topicId());
+                outcome.done("delete-topic", topic.name(), "Deleted the topic " + topic.name());
+            } else {
+                outcome.problem("cannot delete the topic " + topic.name() + ": " + reply.reason());
+            }
+        }
+        return deleted;
     }
 
     public void checkDeletion(List<MetadataResponseTopic> topics) throws IOException {

@@ -55,6 +55,7 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
     private final int heartbeatMs;
     private final KnownController active;
     private final ControllerRequests requests;
+    private final NewTopicWait newTopics;
 
     /**
      * @param loop retries open requests and times them out; it may be the event loop of the connections
@@ -79,6 +80,7 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
         this.heartbeatMs = heartbeatMs;
         this.active = new KnownController(peers, () -> ActiveNode.of(own.quorum(), nodeId, addresses));
         this.requests = new ControllerRequests(loop, active::now);
+        this.newTopics = new NewTopicWait(loop, name -> own.image().topics().topic(name) != null);
     }
 
     /** Keeps the requests of clients from waiting for each other, for a cluster whose plug-ins may be slow. */
@@ -103,7 +105,11 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
 
     @Override
     public void createTopics(CreateTopics command, CommandReply<List<CreateTopics.Outcome>> reply) {
-        begin(command, timeoutMs -> CommandMessages.newTopics(command, timeoutMs), reply, AWAITED_MS);
+        begin(
+                command,
+                timeoutMs -> CommandMessages.newTopics(command, timeoutMs),
+                newTopics.before(command, reply),
+                AWAITED_MS);
     }
 
     @Override
@@ -164,7 +170,7 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
     }
 
     private <Q extends ApiMessage, R extends ApiMessage> ApiHandler<Q, R> forwarding(ApiHandler<Q, R> handler) {
-        return new ForwardingHandler<>(handler, lanes, requests);
+        return new ForwardingHandler<>(handler, lanes, requests, newTopics);
     }
 
     /**

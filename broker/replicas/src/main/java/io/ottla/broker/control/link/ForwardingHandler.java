@@ -11,6 +11,8 @@ import io.ottla.wire.api.VersionRange;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.ErrorSink;
 import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.CreateTopicsRequest;
+import io.ottla.wire.message.CreateTopicsResponse;
 import java.util.Optional;
 
 /** Forwards the requests of an API to the active controller, after the API's own handler has read and checked them. */
@@ -18,12 +20,15 @@ final class ForwardingHandler<Q extends ApiMessage, R extends ApiMessage> implem
     private final ApiHandler<Q, R> handler;
     private final ClientLanes lanes;
     private final ControllerRequests requests;
+    private final NewTopicWait newTopics;
 
     /** @param handler the API's own handler. It also handles the requests while this node is the active controller */
-    ForwardingHandler(ApiHandler<Q, R> handler, ClientLanes lanes, ControllerRequests requests) {
+    ForwardingHandler(
+            ApiHandler<Q, R> handler, ClientLanes lanes, ControllerRequests requests, NewTopicWait newTopics) {
         this.handler = handler;
         this.lanes = lanes;
         this.requests = requests;
+        this.newTopics = newTopics;
     }
 
     @Override
@@ -37,8 +42,16 @@ final class ForwardingHandler<Q extends ApiMessage, R extends ApiMessage> implem
                 forward(context, forController.request(), whole);
             }
         } else {
-            forward(context, request, responder);
+            forward(context, request, afterNewTopics(request, responder));
         }
+    }
+
+    /** The casts are right, since each API has one type of response. */
+    @SuppressWarnings("unchecked")
+    private Responder<R> afterNewTopics(Q request, Responder<R> client) {
+        return request instanceof CreateTopicsRequest creation
+                ? (Responder<R>) newTopics.before(creation, (Responder<CreateTopicsResponse>) client)
+                : client;
     }
 
     private void forward(RequestContext context, Q request, Responder<R> responder) {

@@ -9,6 +9,7 @@ import io.ottla.controller.decide.partition.ReportLogs;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.log.LogTrust;
 import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.message.LogReportsRequest;
 import io.ottla.wire.message.LogReportsResponse;
 import java.util.List;
@@ -18,6 +19,9 @@ import java.util.function.Consumer;
 public final class LogReportMessages {
     /** The index is the code in the request. */
     private static final List<LogTrust> TRUST_CODES = List.of(LogTrust.SURE, LogTrust.UNSURE, LogTrust.SHORT);
+
+    /** The empty field that marks {@link LogReport#isCatchingUp}. Release 1.4.0 ignores it. */
+    private static final int CATCHING_UP_TAG = 15_000;
 
     private LogReportMessages() {}
 
@@ -45,6 +49,8 @@ public final class LogReportMessages {
                 .partitionEpoch(report.partitionEpoch())
                 .trust((byte) TRUST_CODES.indexOf(log.trust()))
                 .damaged(log.isDamaged())
+                .unknownTaggedFields(
+                        report.isCatchingUp() ? List.of(new RawTaggedField(CATCHING_UP_TAG, new byte[0])) : List.of())
                 .logEndOffset(log.logEndOffset())
                 .highWatermark(log.highWatermark())
                 .epochs(log.epochs().stream()
@@ -71,6 +77,7 @@ public final class LogReportMessages {
         return new LogReport(
                 new PartitionId(entry.topicId(), entry.partitionIndex()),
                 entry.partitionEpoch(),
-                new LogSummary(brokerId, trust, entry.damaged(), entry.logEndOffset(), entry.highWatermark(), epochs));
+                new LogSummary(brokerId, trust, entry.damaged(), entry.logEndOffset(), entry.highWatermark(), epochs),
+                entry.unknownTaggedFields().stream().anyMatch(field -> field.tag() == CATCHING_UP_TAG));
     }
 }

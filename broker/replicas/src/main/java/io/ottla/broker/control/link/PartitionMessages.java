@@ -128,7 +128,7 @@ final class PartitionMessages {
                     .computeIfAbsent(assignment.topicId(), any -> new ArrayList<>())
                     .add(new AssignReplicasToDirsRequest.PartitionData()
                             .partitionIndex(assignment.partitionId())
-                            .unknownTaggedFields(AsideEpochField.of(assignment.partitionEpoch())));
+                            .unknownTaggedFields(AsideFields.of(assignment)));
         }
         List<AssignReplicasToDirsRequest.DirectoryData> data = new ArrayList<>();
         directories.forEach((directory, byTopic) -> {

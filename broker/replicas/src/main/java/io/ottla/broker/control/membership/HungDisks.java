@@ -75,9 +75,9 @@ public final class HungDisks {
         return isOutOfService ? trouble() : Optional.empty();
     }
 
-    /** Notes which brokers are active according to another one. */
-    public void heard(int brokerId, Set<Integer> active, ShardTurn turn) {
-        successors.heard(brokerId, active, turn.steadyMs());
+    /** See {@link Successors#heard}. */
+    public void heard(int brokerId, Set<Integer> active, boolean isInDoubt, ShardTurn turn) {
+        successors.heard(brokerId, active, isInDoubt, turn.steadyMs());
     }
 
     /** Checks the disks now, and at intervals until the shard ends. */
@@ -112,6 +112,10 @@ public final class HungDisks {
         Set<Integer> sound = successors.serving(turn.steadyMs());
         sound.removeAll(broker.hungOthers());
         boolean isFenced = member.isFenced() || successors.seeFenced(sound, view.nodeId());
+        if (withdrawal.course() == Course.STAY) {
+            // Only the first step needs proof. One slow probe must not bring back a broker that hangs.
+            sound.removeIf(successors::isInDoubt);
+        }
         isOutdated = isFenced || (isOutdated && (now.isTotal() || holdsUp(StallWatch.Kind.METADATA)));
         // Without its metadata, a fenced broker is of no use to any partition.
         boolean isTotal = now.isTotal() || (isOutdated && holdsUp(StallWatch.Kind.METADATA));

@@ -42,6 +42,11 @@ public record Introduction(
         return with(BrokerRegistration.SHORT_SESSION_FEATURE);
     }
 
+    /** The same facts, and that the broker's leaders answer the controller's requests for a hand-over. */
+    public Introduction pausingForHandOvers() {
+        return with(BrokerRegistration.HAND_OVER_FEATURE);
+    }
+
     /** The same facts, and the defaults for topics in the broker's file. */
     public Introduction withDefaultsOf(BrokerConfigs file) {
         Introduction told = with(DefaultsFeature.nameFor(file));

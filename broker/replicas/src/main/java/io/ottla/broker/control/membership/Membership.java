@@ -234,7 +234,9 @@ public final class Membership {
      * brokers show that they know the new leaders. Called on the controller's thread.
      */
     public void clusterChanged(ClusterImage now, ImageDelta delta) {
-        for (int id : delta.brokers()) {
+        for (int id : delta.topics().isEmpty()
+                ? delta.brokers()
+                : now.nodes().brokers().keySet()) {
             BrokerRegistration other = now.nodes().broker(id);
             if (id != introduction.brokerId() && other != null && other.isHandingOver()) {
                 owner.sendEvenIfFull(turn -> beatNow());

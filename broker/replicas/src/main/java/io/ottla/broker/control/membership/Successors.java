@@ -24,11 +24,16 @@ final class Successors {
         ALL
     }
 
-    private record Answer(Set<Integer> active, long heardMs) {}
+    private record Answer(Set<Integer> active, boolean isInDoubt, long heardMs) {}
 
-    /** Notes which brokers are active according to another one. */
-    void heard(int brokerId, Set<Integer> active, long steadyMs) {
-        answers.put(brokerId, new Answer(active, steadyMs));
+    /** Notes which brokers are active according to another one, and whether that one is in doubt about its own disks. */
+    void heard(int brokerId, Set<Integer> active, boolean isInDoubt, long steadyMs) {
+        answers.put(brokerId, new Answer(active, isInDoubt, steadyMs));
+    }
+
+    /** True if this {@link #serving} broker has not shown that its disks respond. */
+    boolean isInDoubt(int brokerId) {
+        return answers.get(brokerId).isInDoubt();
     }
 
     /** The other brokers that answer, and count as active. */

@@ -1,6 +1,7 @@
 package io.ottla.broker.control.report;
 
 import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.HandOvers;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionQuery;
 import io.ottla.broker.data.partition.PartitionTable;
@@ -113,7 +114,15 @@ public final class HostedLogs implements LogReporter.Logs {
             if (!partition.isOf(id.topicId()) || partition.leadership().epoch() != state.leaderEpoch()) {
                 return Optional.empty();
             }
-            return Optional.of(new LogReport(id, state.partitionEpoch(), summaryOf(partition, state, turn)));
+            boolean handsOver = state.isHandingOver() && state.leader() == brokerId;
+            HandOvers handOvers = partitions.tableOf(partition.name()).handOvers();
+            if (handsOver && !handOvers.isPaused(partition)) {
+                // The controller would take a report as the end of the hand-over.
+                return Optional.empty();
+            }
+            boolean isCatchingUp = handsOver && !handOvers.isReady(partition);
+            return Optional.of(
+                    new LogReport(id, state.partitionEpoch(), summaryOf(partition, state, turn), isCatchingUp));
         }
     }
 }

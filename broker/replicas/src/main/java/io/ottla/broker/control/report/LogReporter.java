@@ -34,7 +34,8 @@ import java.util.function.Consumer;
  * way at a time. The state belongs to one shard.
  *
  * <p>While a reassignment waits for the {@link RemovalGuard}, a log is reported again and again. It counts as unsure
- * until it is verified, and damage may be found afterwards.
+ * until it is verified, and damage may be found afterwards. A leader also reports its log until it is ready for
+ * a hand-over, even while its broker shuts down.
  */
 public final class LogReporter implements ImageListener {
     /** The highest number of logs in one request. Heartbeats use the same connection. */
@@ -77,11 +78,11 @@ public final class LogReporter implements ImageListener {
     @Override
     public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
         newest = after;
-        if (!isActive(after)) {
+        if (!isUnfenced(after)) {
             return;
         }
-        boolean isAllNews =
-                !isActive(before) || before.applied().epoch() != after.applied().epoch();
+        boolean isAllNews = !isUnfenced(before)
+                || before.applied().epoch() != after.applied().epoch();
         if (isAllNews || !delta.topics().isEmpty()) {
             owner.sendEvenIfFull(turn -> {
                 if (isAllNews) {
@@ -105,6 +106,17 @@ public final class LogReporter implements ImageListener {
         }
     }
 
+    /** Reports the log of a leader that is ready for its hand-over. Called on the partition's shard. */
+    public void reportHandedOver(Partition partition) {
+        PartitionId id = new PartitionId(partition.topicId(), partition.name().partition());
+        if (newest != null) {
+            owner.sendEvenIfFull(turn -> {
+                unreported.add(id);
+                send();
+            });
+        }
+    }
+
     private void note(ImageDelta.TopicDelta change) {
         switch (change) {
             case ImageDelta.Created created ->
@@ -119,14 +131,18 @@ public final class LogReporter implements ImageListener {
     }
 
     private void note(TopicImage topic, int id, PartitionRegistration partition) {
-        if (!partition.hasLeader() || !partition.removingReplicas().isEmpty()) {
+        if (!partition.hasLeader() || !partition.removingReplicas().isEmpty() || handsOver(partition)) {
             unreported.add(new PartitionId(topic.id(), id));
         }
     }
 
-    private boolean isActive(ClusterImage image) {
+    private boolean handsOver(PartitionRegistration partition) {
+        return partition != null && partition.isHandingOver() && partition.leader() == brokerId;
+    }
+
+    private boolean isUnfenced(ClusterImage image) {
         BrokerRegistration own = image.nodes().broker(brokerId);
-        return own != null && own.isActive() && own.incarnationId().equals(incarnationId);
+        return own != null && !own.fenced() && own.incarnationId().equals(incarnationId);
     }
 
     private boolean holdsUpMove(PartitionId id, ClusterImage image) {
@@ -147,13 +163,14 @@ public final class LogReporter implements ImageListener {
 
     private void send() {
         ClusterImage image = newest;
-        if (isBusy || !isActive(image)) {
+        if (isBusy || !isUnfenced(image)) {
             return;
         }
         List<PartitionId> next = new ArrayList<>();
         while (next.size() < LOGS_MAX && !unreported.isEmpty()) {
             PartitionId id = unreported.removeFirst();
-            if (needsReport(id, stalled.remove(id), image) || holdsUpMove(id, image)) {
+            boolean isWanted = needsReport(id, stalled.remove(id), image) || holdsUpMove(id, image);
+            if ((isWanted && image.nodes().isActive(brokerId)) || handsOver(id.in(image.topics()))) {
                 next.add(id);
             }
         }
@@ -175,6 +192,7 @@ public final class LogReporter implements ImageListener {
             public void done(ReportLogs.Done taken) {
                 Set<PartitionId> left = new LinkedHashSet<>(wanted);
                 command.reports().stream()
+                        .filter(report -> !report.isCatchingUp())
                         .map(LogReport::id)
                         .filter(id -> !holdsUpMove(id, newest))
                         .forEach(left::remove);

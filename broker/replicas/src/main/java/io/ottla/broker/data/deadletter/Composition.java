@@ -64,7 +64,12 @@ record Composition(
             if (!batches.isReady()) {
                 onFault.accept("their records have not arrived from tiered storage");
             } else if (batches.value().read(maxBytes, AtLeast.ONE_BATCH) instanceof LogSlice slice) {
-                build(letters, Optional.of(slice), nowMs);
+                // A letter gets a CRC of its own, which would hide a changed byte.
+                if (table.coldReads().checks().admit(partition, startOffset, slice)) {
+                    build(letters, Optional.of(slice), nowMs);
+                } else {
+                    failed(ErrorCode.KAFKA_STORAGE_ERROR);
+                }
             } else {
                 failed(ErrorCode.OFFSET_OUT_OF_RANGE);
             }

@@ -90,12 +90,21 @@ final class LogRepair {
             } else if (end.response() >= 0
                     && end.response() < source.highWatermark()
                     && one.doubtedSource().isPresent()) {
-                cuts.change(partition, turn, rebuild, then);
+                cuts.change(partition, turn, rebuild, fault -> {
+                    reportRebuild(partition, turn);
+                    then.ended(fault);
+                });
             } else {
                 one.confirmGaps();
                 then.ended(Optional.empty());
             }
         });
+    }
+
+    private void reportRebuild(Partition partition, ShardTurn turn) {
+        if (partition.log().rebuilds().fetches()) {
+            gaps.repairs().ifPresent(repairs -> repairs.beganRebuild(partition, turn));
+        }
     }
 
     /** Removes records that the leader does not have. Beyond {@code theirEnd}, the two logs differ. */
@@ -224,6 +233,7 @@ final class LogRepair {
                         && log.health().isDamaged()) {
                     gaps.repairs().ifPresent(repairs -> repairs.damagedTail(one.partition(), end, turn));
                 }
+                reportRebuild(one.partition(), turn);
                 then.ended(fault);
             });
             return;

@@ -2,6 +2,7 @@ package io.ottla.broker.data.follow;
 
 import io.ottla.broker.data.follow.lane.LeaderCalls;
 import io.ottla.broker.data.partition.CompactionNews;
+import io.ottla.broker.data.partition.Fitness;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.peer.Outcome;
@@ -68,12 +69,14 @@ public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax)
 
     /** Fetches once, as a consumer. Any replica answers that, also one on Kafka. */
     public void read(Partition partition, int replicaId, long offset, int maxBytes, Consumer<Answer> then) {
+        fetchAsConsumer(partition, replicaId, offset, maxBytes, data -> then.accept(answerIn(data, offset)));
+    }
+
+    private void fetchAsConsumer(
+            Partition partition, int replicaId, long offset, int maxBytes, Consumer<PartitionData> then) {
         FetchRequest request = requestFor(partition, offset, maxBytes)
                 .unknownTaggedFields(List.of(new RawTaggedField(PrivateTags.REPAIR, new byte[0])));
-        fetchConfirmed(
-                offset,
-                receiver -> calls.send(replicaId, request, onShard(partition, receiver)),
-                data -> then.accept(answerIn(data, offset)));
+        fetchConfirmed(offset, receiver -> calls.send(replicaId, request, onShard(partition, receiver)), then);
     }
 
     /** Fetches once from the leader, which takes the offset for this follower's end, and keeps the tombstones after it. */
@@ -97,13 +100,55 @@ public record RangeReads(Partitions partitions, LeaderCalls calls, int bytesMax)
         fetchAsReplica(partition, replicaId, offset, maxBytes, data -> then.accept(extentIn(data, offset)));
     }
 
+    /**
+     * Lets a follower read at an offset, and tell how well it could lead. A follower on Kafka or an earlier release tells
+     * nothing, and counts as fit if it delivers the batch there, or else the last committed one if the offset is beyond
+     * that. If the log has no committed record, a response without an error is enough. Kafka's ACLs may forbid the read.
+     * Only a follower can then get the records, so that counts as fit too.
+     *
+     * @param leaderEpoch that of the election, which may be ahead of the partition's
+     * @param then gets nothing after an error, or if the follower has sent a damaged batch
+     */
+    public void askFitness(
+            Partition partition, int replicaId, int leaderEpoch, long offset, Consumer<Optional<Fitness>> then) {
+        fetchAsReplica(partition, replicaId, leaderEpoch, offset, 1, data -> {
+            Optional<Fitness> told = Fitness.in(data);
+            if (told.isPresent()) {
+                boolean isUploaded = data.errorCode() == ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE.code();
+                then.accept(
+                        told.filter(_ -> isUploaded || extentIn(data, offset).isPresent()));
+                return;
+            }
+            long startOffset = partition.log().logStartOffset();
+            boolean hasCommitted = startOffset < partition.highWatermark();
+            long asked = hasCommitted ? Math.min(offset, partition.highWatermark() - 1) : startOffset;
+            fetchAsConsumer(partition, replicaId, asked, 1, response -> {
+                Answer answer = answerIn(response, asked);
+                boolean isFit =
+                        answer instanceof Sent || answer == Unsent.FORBIDDEN || (!hasCommitted && isEmpty(response));
+                then.accept(Optional.of(Fitness.FULLY_FIT).filter(_ -> isFit));
+            });
+        });
+    }
+
     private void fetchAsReplica(
             Partition partition, int replicaId, long offset, int maxBytes, Consumer<PartitionData> then) {
+        fetchAsReplica(partition, replicaId, partition.leadership().epoch(), offset, maxBytes, then);
+    }
+
+    private void fetchAsReplica(
+            Partition partition,
+            int replicaId,
+            int leaderEpoch,
+            long offset,
+            int maxBytes,
+            Consumer<PartitionData> then) {
         FetchRequest request = requestFor(partition, offset, maxBytes);
         request.topics()
                 .getFirst()
                 .partitions()
                 .getFirst()
+                .currentLeaderEpoch(leaderEpoch)
                 .logStartOffset(partition.log().firstStoredOffset());
         fetchConfirmed(offset, receiver -> calls.fetch(replicaId, request, onShard(partition, receiver)), then);
     }

@@ -2,7 +2,7 @@ package io.ottla.broker.data.logs;
 
 import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
-import io.ottla.controller.image.DirectoryIds;
+import io.ottla.controller.image.ReplicaList;
 import io.ottla.storage.TopicPartition;
 import java.util.List;
 
@@ -19,16 +19,18 @@ public final class AsideReports {
     /**
      * Reports the replica in {@code LOST}, if the partition is still in this epoch. It stays
      * there even if its log moves to another data folder.
+     *
+     * @param successors see {@link Assignment#successors}
      */
-    public void stepAside(ReplicaId replica, int partitionEpoch) {
-        keeper.execute(() -> status.report(status.replicaDirs().stepAside(replica, partitionEpoch)));
+    public void stepAside(ReplicaId replica, int partitionEpoch, ReplicaList successors) {
+        Assignment report = ReplicaDirs.inLost(replica, partitionEpoch, successors);
+        keeper.execute(() -> status.report(status.replicaDirs().stepAside(report)));
     }
 
     /** Like {@link #stepAside}, but does not wait for the keeper, which may be waiting for the same disk. */
-    public void leaveSlowDisk(ReplicaId replica, int partitionEpoch) {
-        status.report(
-                List.of(new Assignment(DirectoryIds.LOST, replica.topicId(), replica.partition(), partitionEpoch)));
-        stepAside(replica, partitionEpoch);
+    public void leaveSlowDisk(ReplicaId replica, int partitionEpoch, ReplicaList successors) {
+        status.report(List.of(ReplicaDirs.inLost(replica, partitionEpoch, successors)));
+        stepAside(replica, partitionEpoch, successors);
     }
 
     /** Reports the replica in its data folder, unless its log has failed meanwhile. */

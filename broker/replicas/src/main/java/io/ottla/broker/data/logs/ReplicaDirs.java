@@ -39,8 +39,8 @@ final class ReplicaDirs {
 
     private final Set<ReplicaId> failed = new HashSet<>();
 
-    /** The replicas that step aside, each with its {@link Assignment#partitionEpoch} until the controller has agreed. */
-    private final Map<ReplicaId, Integer> aside = new HashMap<>();
+    /** The replicas that step aside, each with its report. That has conditions until the controller has agreed. */
+    private final Map<ReplicaId, Assignment> aside = new HashMap<>();
 
     /** The replicas that have stepped aside since the start, also if they are back. */
     private final Set<ReplicaId> everAside = new HashSet<>();
@@ -64,12 +64,18 @@ final class ReplicaDirs {
         return new Assignment(DirectoryIds.LOST, topicId, partition);
     }
 
-    List<Assignment> stepAside(ReplicaId replica, int partitionEpoch) {
+    static Assignment inLost(ReplicaId replica, int partitionEpoch, ReplicaList successors) {
+        return new Assignment(DirectoryIds.LOST, replica.topicId(), replica.partition(), partitionEpoch, successors);
+    }
+
+    private static Assignment inLost(ReplicaId replica) {
+        return inLost(replica, Assignment.ANY_EPOCH, ReplicaList.EMPTY);
+    }
+
+    List<Assignment> stepAside(Assignment report) {
+        ReplicaId replica = new ReplicaId(report.topicId(), report.partitionId());
         everAside.add(replica);
-        Integer before = aside.put(replica, partitionEpoch);
-        return before == null || before != partitionEpoch
-                ? List.of(new Assignment(DirectoryIds.LOST, replica.topicId(), replica.partition(), partitionEpoch))
-                : List.of();
+        return report.equals(aside.put(replica, report)) ? List.of() : List.of(report);
     }
 
     List<Assignment> comeBack(ReplicaId replica, TopicPartition name) {
@@ -91,9 +97,7 @@ final class ReplicaDirs {
         }
         int minInSync =
                 view.settingsOf(view.nameOf(replica.topicId()), partition).minInSyncReplicas();
-        return partition.isr().without(view.nodeId()).size() >= minInSync
-                ? stepAside(replica, Assignment.ANY_EPOCH)
-                : List.of();
+        return partition.isr().without(view.nodeId()).size() >= minInSync ? stepAside(inLost(replica)) : List.of();
     }
 
     void created(ReplicaId replica) {
@@ -176,11 +180,10 @@ final class ReplicaDirs {
 
     private List<Assignment> keepInLost(ReplicaId replica, boolean isRecordedAsLost) {
         if (isRecordedAsLost) {
-            aside.replace(replica, Assignment.ANY_EPOCH);
+            aside.replace(replica, inLost(replica));
             return List.of();
         }
-        int partitionEpoch = failed.contains(replica) ? Assignment.ANY_EPOCH : aside.get(replica);
-        return List.of(new Assignment(DirectoryIds.LOST, replica.topicId(), replica.partition(), partitionEpoch));
+        return List.of(failed.contains(replica) ? inLost(replica) : aside.get(replica));
     }
 
     private boolean isFormer(Uuid directory) {

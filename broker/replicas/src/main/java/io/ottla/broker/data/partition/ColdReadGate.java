@@ -20,14 +20,14 @@ import java.util.function.Consumer;
  * Holds back readers whose records are not in the page cache. Other threads read and check these records first. So a
  * client that reads old records does not delay other clients.
  *
- * <p>If a partition has other replicas, no reader gets past damage or a hole, since another replica may have the
+ * <p>If a partition has other replicas, no reader gets past {@link MissingOffsets}, since another replica may have the
  * records. The exceptions are {@link Skips}, and a leader that asks what its follower has. Owned by the {@link PartitionTable} of a shard.
  */
 public final class ColdReadGate {
     private final PartitionTable table;
     private final DiskWork readers;
     private final TimedReads timed;
-    private Skips skips = (partition, damage, offset) -> false;
+    private final SliceChecks checks;
     private boolean open;
 
     /** Tells if a reader at a damaged offset may go on after the damage, since its records are given up. */
@@ -39,6 +39,11 @@ public final class ColdReadGate {
         this.table = table;
         this.readers = readers;
         this.timed = new TimedReads(table, readers);
+        this.checks = new SliceChecks(table, readers);
+    }
+
+    public SliceChecks checks() {
+        return checks;
     }
 
     /**
@@ -64,8 +69,8 @@ public final class ColdReadGate {
         boolean isForLeader = reader.isLeaderOf(partition);
         long offset = isForLeader ? nearestLocalOffset(partition.log(), askedOffset) : askedOffset;
         Optional<OffsetRange> damage = partition.leadership().replicated() ? reads.damageAt(offset) : Optional.empty();
-        if (damage.isPresent() && !isForLeader && !skips.allows(partition, damage.get(), offset)) {
-            if (!partition.isInSyncEnough()) {
+        if (mustWaitAt(offset, reader, partition)) {
+            if (damage.isPresent() && !partition.isInSyncEnough()) {
                 table.failures().copyStalled(partition);
             }
             reader.failed(ErrorCode.KAFKA_STORAGE_ERROR);
@@ -75,7 +80,7 @@ public final class ColdReadGate {
             markEndOf(damage.get(), partition, turn);
         }
         long startOffset = damage.isPresent() ? damage.get().toOffset() : offset;
-        if (!isForLeader && isInDoubt(partition, startOffset, reader)) {
+        if (startOffset > offset && mustWaitAt(startOffset, reader, partition)) {
             reader.failed(ErrorCode.KAFKA_STORAGE_ERROR);
             return null;
         }
@@ -95,17 +100,12 @@ public final class ColdReadGate {
         return null;
     }
 
-    /** A follower that is being rebuilt may have the last sound copy of a batch, so it serves the repairs of others. */
-    private static boolean isInDoubt(Partition partition, long offset, PartitionReader reader) {
-        PartitionLog log = partition.log();
-        return log.health().isInDoubtedGap(offset)
-                || (log.health().rebuild().isPresent()
-                        && partition.leadership().replicated()
-                        && (partition.leadership().leads() || !reader.isForRepair())
-                        && log.rebuilds()
-                                .unfitRange()
-                                .filter(range -> range.contains(offset))
-                                .isPresent());
+    private boolean mustWaitAt(long offset, PartitionReader reader, Partition partition) {
+        return offset != MissingOffsets.NO_LIMIT && limitOf(reader, partition, offset) == offset;
+    }
+
+    private long limitOf(PartitionReader reader, Partition partition, long offset) {
+        return table.sources().missing().limitOf(reader, partition, offset);
     }
 
     /**
@@ -137,7 +137,7 @@ public final class ColdReadGate {
     }
 
     public void skipBy(Skips decider) {
-        skips = decider;
+        table.sources().missing().skipBy(decider);
     }
 
     private static ColdRead.Check checkOf(Partition partition) {
@@ -146,7 +146,16 @@ public final class ColdReadGate {
 
     private void serve(Partition partition, long startOffset, int maxBytes, ShardTurn turn, PartitionReader reader) {
         try {
-            reader.read(partition, startOffset, maxBytes, turn);
+            long limitOffset = limitOf(reader, partition, startOffset);
+            if (limitOffset == MissingOffsets.NO_LIMIT
+                    || startOffset < partition.log().tier().localStartOffset()) {
+                reader.read(partition, startOffset, maxBytes, turn);
+            } else {
+                MissingOffsets.bytesBelow(limitOffset, partition.log(), startOffset, maxBytes)
+                        .ifPresentOrElse(
+                                bytes -> reader.read(partition, startOffset, bytes, turn),
+                                () -> reader.failed(ErrorCode.KAFKA_STORAGE_ERROR));
+            }
         } catch (StorageFailure | CorruptLogException failure) {
             reader.failed(table.failures().readFailed(partition, failure, turn));
         }
@@ -218,6 +227,7 @@ public final class ColdReadGate {
     void open() {
         open = true;
         timed.stop();
+        checks.stop();
     }
 
     /** Resumes a reader on the shard after its records were read from disk. */
@@ -267,7 +277,7 @@ public final class ColdReadGate {
                 serve(partition, startOffset, Math.min(goodBytes, maxBytes), turn, reader);
             } else if (partition.leadership().replicated() || read.damage().isEmpty()) {
                 // The next offset is in the next segment, or in damage that is known now.
-                readAgain(partition, read.nextOffset(), turn);
+                readAgain(partition, Math.min(read.nextOffset(), limitOf(reader, partition, startOffset)), turn);
             } else {
                 reader.failed(
                         PartitionFailures.errorFor(partition, read.damage().get()));

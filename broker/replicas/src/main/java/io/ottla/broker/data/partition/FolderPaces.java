@@ -3,6 +3,7 @@ package io.ottla.broker.data.partition;
 import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.disk.Disk;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -91,6 +92,18 @@ public final class FolderPaces {
     /** Only a leader learns how fast other brokers write. Its finding holds for all replicas in the folder. */
     private boolean isOutpaced(Partition partition, DiskUse use) {
         return holds(partition, use, DiskPace::isCrawling) && disks.isOutpaced(FolderUse.of(partition, use));
+    }
+
+    /** The result of the latest {@link DiskProbe}. A quick disk needs half the time that counts as very slow. */
+    Fitness.Writes probe(Partition partition, Disk disk) {
+        if (disks == null) {
+            return Fitness.Writes.NONE;
+        }
+        DiskProbe probe = disks.probeOf(dirOf(partition));
+        if (probe.writesWithin(DiskUse.SYNC.verySlowMs / 2, disk)) {
+            return Fitness.Writes.QUICK;
+        }
+        return probe.writesWithin(SlowDisks.RESPONSE_MS, disk) ? Fitness.Writes.SLOW : Fitness.Writes.NONE;
     }
 
     /** True if the replica should leave the work to others. */

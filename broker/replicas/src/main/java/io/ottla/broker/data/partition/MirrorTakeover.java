@@ -30,8 +30,9 @@ record MirrorTakeover(PartitionTable table, Partition partition, int leaderEpoch
         List<ProducerView> open = partition.log().producers().inTransaction().stream()
                 .filter(producer -> producer.transactionFirstOffset().orElseThrow() < copiedEnd)
                 .toList();
-        // Damage may hide a marker that a repair brings back.
-        if (!(partition.log().health().isDamaged() && partition.leadership().replicated())) {
+        // A repair may bring back a marker.
+        if (!(partition.log().health().mayLackRecords()
+                && partition.leadership().replicated())) {
             open.forEach(this::abort);
         }
         boolean isRestore =

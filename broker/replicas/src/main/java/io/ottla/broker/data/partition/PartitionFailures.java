@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -46,12 +47,17 @@ public final class PartitionFailures {
     private final Map<TopicPartition, OpeningFailure> unopened = new ConcurrentHashMap<>();
     private final List<BiConsumer<Partition, ShardTurn>> damageListeners = new ArrayList<>();
 
-    private BiConsumer<Partition, ShardTurn> remoteListener = (partition, turn) -> {};
+    private RemoteListener remoteListener = (_, _, _) -> {};
 
     private Consumer<Partition> stallListener = partition -> {};
 
     /** Null until damage is found. */
     private LineLimit damageLines;
+
+    /** Gets the arguments of {@link #lacksRemoteRecords}. */
+    public interface RemoteListener {
+        void lacks(Partition partition, IntPredicate mayLead, ShardTurn turn);
+    }
 
     private record Cause(Path logDir, String reason) {}
 
@@ -82,13 +88,17 @@ public final class PartitionFailures {
     }
 
     /** Sets the one listener for {@link #lacksRemoteRecords}. */
-    public void onLackOfRemoteRecords(BiConsumer<Partition, ShardTurn> listener) {
+    public void onLackOfRemoteRecords(RemoteListener listener) {
         remoteListener = listener;
     }
 
-    /** Notes that this leader cannot read records in tiered storage, and that another replica should lead. */
-    public void lacksRemoteRecords(Partition partition, ShardTurn turn) {
-        remoteListener.accept(partition, turn);
+    /**
+     * Notes that this leader cannot read records in tiered storage, and that another replica should lead.
+     *
+     * @param mayLead true for the brokers that come into question
+     */
+    public void lacksRemoteRecords(Partition partition, IntPredicate mayLead, ShardTurn turn) {
+        remoteListener.lacks(partition, mayLead, turn);
     }
 
     /** Sets the one listener for {@link #copyStalled}. */

@@ -53,6 +53,7 @@ public final class PartitionTable {
     private final EarlyRequests early = new EarlyRequests();
     private final Watchers watchers = new Watchers();
     private final ReplicatedPartitions replicated = new ReplicatedPartitions(this);
+    private final HandOvers handOvers = new HandOvers(this);
     private final RetentionSteps retention = new RetentionSteps(this);
     private final WriteBehind writeBehind = new WriteBehind(this);
     private final Preloads preloads;
@@ -139,6 +140,11 @@ public final class PartitionTable {
     /** The partitions that this broker leads and other brokers copy. */
     public ReplicatedPartitions replicated() {
         return replicated;
+    }
+
+    /** The leaders that pause their appends before an election. */
+    public HandOvers handOvers() {
+        return handOvers;
     }
 
     /** The requests that wait for records, or for another change of a partition. */
@@ -427,6 +433,7 @@ public final class PartitionTable {
         burst.remove(partition);
         compacted.remove(partition);
         replicated.forget(partition);
+        handOvers.forget(partition);
         if (delayed != null) {
             delayed.forget(partition);
         }
@@ -468,6 +475,7 @@ public final class PartitionTable {
         // Fetch sessions hear of records before their producers do. So any fetch after the acknowledgement finds them.
         waits.changed(partition.name(), turn);
         partition.acknowledge();
+        handOvers.acknowledged(partition, turn);
         dirtyCheckpoints.note(partition);
     }
 

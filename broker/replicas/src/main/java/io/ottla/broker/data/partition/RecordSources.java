@@ -1,16 +1,17 @@
 package io.ottla.broker.data.partition;
 
-import io.ottla.storage.log.OffsetRange;
-import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.read.FoundOffset;
 import io.ottla.storage.log.read.TimestampSearch;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Leads the readers of one shard to the tier that has their records. Owned by the shard. */
 public final class RecordSources {
+    private final MissingOffsets missing = new MissingOffsets();
     private RemoteRecords remote;
+
+    MissingOffsets missing() {
+        return missing;
+    }
 
     /** Adds tiered storage, before clients get in. */
     public void add(RemoteRecords records) {
@@ -48,39 +49,27 @@ public final class RecordSources {
                 : Arrival.of(searchLocally(partition, timestampMs, startOffset));
     }
 
-    private static TimestampSearch searchLocally(Partition partition, long timestampMs, long startOffset) {
-        PartitionLog log = partition.log();
-        TimestampSearch result = log.search().firstAtOrAfter(timestampMs, startOffset);
-        boolean awaitsRepair = log.health().isDamaged()
-                && partition.leadership().replicated()
-                && !partition.settings().acceptsLoss();
-        if (!awaitsRepair || result instanceof TimestampSearch.Unfinished) {
-            return result;
-        }
-        long foundOffset =
-                result instanceof TimestampSearch.Found found ? found.record().offset() : log.logEndOffset();
-        return followsDamage(log, foundOffset) ? new TimestampSearch.BehindDamage() : result;
-    }
-
-    /** True if no sound batch lies between damage and this offset. Compaction may have left a gap there. */
-    private static boolean followsDamage(PartitionLog log, long offset) {
-        OptionalLong damageEndOffset = log.health().damage().stream()
-                .filter(range -> range.fromOffset() < offset)
-                .mapToLong(OffsetRange::toOffset)
-                .max();
-        AtomicBoolean follows = new AtomicBoolean(damageEndOffset.isPresent());
-        damageEndOffset.ifPresent(endOffset -> log.walk().from(endOffset, first -> {
-            follows.set(first.lastOffset() >= offset);
-            return false;
-        }));
-        return follows.get();
+    private TimestampSearch searchLocally(Partition partition, long timestampMs, long startOffset) {
+        TimestampSearch result = partition.log().search().firstAtOrAfter(timestampMs, startOffset);
+        long foundOffset = result instanceof TimestampSearch.Found(FoundOffset record)
+                ? record.offset()
+                : partition.log().logEndOffset();
+        return result instanceof TimestampSearch.Unfinished || !missing.mayMatchBefore(foundOffset, partition)
+                ? result
+                : new TimestampSearch.AwaitsRepair();
     }
 
     /** Like {@link io.ottla.storage.log.read.OffsetSearch#maxTimestamp}, in both tiers. */
-    public Arrival<Optional<FoundOffset>> maxTimestamp(Partition partition) {
+    public Arrival<TimestampSearch> maxTimestamp(Partition partition) {
         Optional<FoundOffset> local = partition.log().search().maxTimestamp();
-        return isRemote(partition, partition.log().logStartOffset())
-                ? remote.maxTimestamp(partition, local)
-                : Arrival.of(local);
+        if (missing.mayExceed(local.map(FoundOffset::offset).orElse(-1L), partition)) {
+            return Arrival.of(new TimestampSearch.AwaitsRepair());
+        }
+        Arrival<Optional<FoundOffset>> newest =
+                isRemote(partition, partition.log().logStartOffset())
+                        ? remote.maxTimestamp(partition, local)
+                        : Arrival.of(local);
+        return newest.then(found -> Arrival.of(
+                found.<TimestampSearch>map(TimestampSearch.Found::new).orElseGet(TimestampSearch.NothingFound::new)));
     }
 }

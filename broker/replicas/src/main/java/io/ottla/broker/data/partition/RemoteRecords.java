@@ -20,6 +20,9 @@ public interface RemoteRecords {
     /** Runs {@code retry} once, when it is worth asking again. That is within a fraction of a second. */
     void whenChanged(Runnable retry);
 
+    /** True if this broker lacks the cluster's store, or has failed to reach it for a while. */
+    boolean isOutOfReach();
+
     /** Counts bytes that go to a consumer against the broker's quota. */
     void charge(int bytes);
 

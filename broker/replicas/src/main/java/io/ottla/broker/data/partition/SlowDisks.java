@@ -3,9 +3,12 @@ package io.ottla.broker.data.partition;
 import io.ottla.broker.data.partition.FolderPaces.FolderUse;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.Shards;
+import io.ottla.storage.disk.Disk;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -17,11 +20,15 @@ public final class SlowDisks {
     /** The copies of batches that wait for slow disks take up to this fraction of the heap, on all shards together. */
     private static final int HEAP_SHARE = 16;
 
+    /** Half the time after which a disk counts as hung. */
+    static final long RESPONSE_MS = 2_500;
+
     private final Shards shards;
     private final long copiedBytesMax;
     private final LongSupplier clockMs;
     private final Function<Path, DiskWork> writers;
     private final AtomicReferenceArray<Finding> findings;
+    private final Map<Path, DiskProbe> probes = new ConcurrentHashMap<>();
 
     /** One shard's folders, by the verdicts of their {@link DiskPace}. */
     record Finding(Set<FolderUse> slow, Set<FolderUse> slowForLong, Set<FolderUse> outpaced, Set<FolderUse> matched) {}
@@ -53,6 +60,18 @@ public final class SlowDisks {
             PartitionTable table = partitions.tableOf(shard);
             shard.sendEvenIfFull(turn -> table.writes().paces().noteHung(files, table.allUnsorted(), turn));
         }
+    }
+
+    /** True if each of these log directories has just responded to a probe. The first call only begins the probes. */
+    public boolean allRespond(List<Path> dirs, Disk disk) {
+        return dirs.stream()
+                .filter(dir -> probeOf(dir).respondsWithin(RESPONSE_MS, disk))
+                .toList()
+                .equals(dirs);
+    }
+
+    DiskProbe probeOf(Path dir) {
+        return probes.computeIfAbsent(dir, _ -> new DiskProbe(dir, writersOf(dir), clockMs));
     }
 
     public List<Path> slow() {

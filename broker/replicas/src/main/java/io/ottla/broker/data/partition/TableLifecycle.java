@@ -80,6 +80,7 @@ final class TableLifecycle implements PartitionLifecycle {
         }
         table.noteCompacted(partition);
         table.replicated().note(partition, turn);
+        table.handOvers().led(partition, turn);
         table.watchers().led(partition, turn);
         table.touch(partition, turn);
     }
@@ -143,6 +144,7 @@ final class TableLifecycle implements PartitionLifecycle {
                 takeOverIfPromoted(partition, turn);
             }
             table.replicated().note(partition, turn);
+            table.handOvers().led(partition, turn);
             table.watchers().led(partition, turn);
             table.early().led(name, partition.leadership().epoch());
             table.waits().changed(partition.name(), turn);

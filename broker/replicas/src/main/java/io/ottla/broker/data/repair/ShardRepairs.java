@@ -49,8 +49,8 @@ final class ShardRepairs implements PartitionWatcher, StuckFollowers {
                 watch(partition, turn).machine().refused(partition.log().logEndOffset(), turn.steadyMs());
         table.failures().onDamage(this::watch);
         table.failures()
-                .onLackOfRemoteRecords(
-                        (partition, now) -> watch(partition, now).machine().lackedRemote(now.steadyMs()));
+                .onLackOfRemoteRecords((partition, mayLead, now) ->
+                        watch(partition, now).machine().lackedRemote(mayLead, now.steadyMs()));
         table.writes()
                 .paces()
                 .onTooSlow((partition, now) -> watch(partition, now).machine().crawled(now.steadyMs()));
@@ -65,6 +65,13 @@ final class ShardRepairs implements PartitionWatcher, StuckFollowers {
     @Override
     public void stale(Partition partition, ShardTurn turn) {
         watch(partition, turn).stale();
+    }
+
+    @Override
+    public void beganRebuild(Partition partition, ShardTurn turn) {
+        if (table.online(partition.name()) == partition) {
+            watch(partition, turn);
+        }
     }
 
     @Override

@@ -1,9 +1,13 @@
 package io.ottla.broker.data.repair;
 
+import io.ottla.broker.data.partition.Fitness;
 import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.controller.image.ReplicaList;
 import io.ottla.storage.log.OffsetRange;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * The facts by which the {@link TroubleMachine} decides.
@@ -13,7 +17,20 @@ import java.util.Optional;
  * @param minInSync {@code min.insync.replicas}
  * @param canStepAside false if the cluster's metadata has no log directories
  */
-record Situation(int self, PartitionRegistration partition, int minInSync, Log log, Disk disk, boolean canStepAside) {
+record Situation(
+        int self,
+        PartitionRegistration partition,
+        int minInSync,
+        Log log,
+        Disk disk,
+        boolean canStepAside,
+        Comparison comparison) {
+    /**
+     * @param followers what the followers of this leader have told lately, by broker
+     * @param isOutpaced true if other brokers have proved much faster in the course of their work
+     */
+    record Comparison(Fitness own, Map<Integer, Fitness> followers, boolean isOutpaced) {}
+
     /**
      * @param due the offsets to repair next
      * @param isCommitted true if the records that the next segment takes from other replicas are committed
@@ -63,6 +80,17 @@ record Situation(int self, PartitionRegistration partition, int minInSync, Log l
     /** True if the partition takes writes without this replica. */
     boolean canBeSpared() {
         return othersInSync() >= Math.min(minInSync, partition.replicas().size());
+    }
+
+    /** The in-sync followers that pass a test, and of those the ones with the best records. */
+    ReplicaList fittest(BiPredicate<Integer, Fitness> test) {
+        Map<Integer, Fitness> told = comparison.followers();
+        ReplicaList fit = partition.isr().filter(id -> told.containsKey(id) && test.test(id, told.get(id)));
+        return fit.toList().stream()
+                .map(told::get)
+                .min(Fitness.BY_RECORDS)
+                .map(best -> fit.filter(id -> Fitness.BY_RECORDS.compare(told.get(id), best) == 0))
+                .orElse(ReplicaList.EMPTY);
     }
 
     int othersInSync() {

@@ -1,5 +1,7 @@
 package io.ottla.broker.data.repair;
 
+import io.ottla.broker.data.partition.Fitness;
+import io.ottla.broker.data.partition.Fitness.Writes;
 import io.ottla.broker.data.repair.Presence.Aside;
 import io.ottla.broker.data.repair.Presence.Holding;
 import io.ottla.broker.data.repair.Presence.Leaving;
@@ -14,6 +16,7 @@ import io.ottla.broker.data.repair.RepairState.Truncating;
 import io.ottla.broker.data.repair.RepairState.WaitingForCommit;
 import io.ottla.broker.data.repair.RepairState.WaitingForRoom;
 import io.ottla.broker.data.repair.RepairState.WaitingForSource;
+import io.ottla.controller.image.ReplicaList;
 import io.ottla.storage.Backoff;
 import io.ottla.storage.Invariant;
 import io.ottla.storage.log.OffsetRange;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 
 /**
@@ -45,8 +49,11 @@ import java.util.function.LongPredicate;
  * </pre>
  *
  * <p>The {@link Presence}. A replica has a reason to leave in three cases: its disk holds up writes, and the others are
- * enough; it leads beside an in-sync follower, and its repair waits or has taken 5 s (60 s if writes need it, and any
- * time after a give-up), or it cannot read its tiered records; it is Truncating.
+ * enough; it leads beside an in-sync follower, and its repair waits or has taken 5 s (60 s if writes need it), or it
+ * cannot read its tiered records; it is Truncating.
+ *
+ * <p>A leader also needs a successor whose {@link Fitness} is better: one whose disk takes writes better, or else
+ * one with better records and no worse a disk. Each election thus gives a fitter leader, and the lead cannot move in a circle.
  *
  * <pre>
  *   Serving ───a reason has lasted─────────────────────────► Holding
@@ -110,10 +117,10 @@ final class TroubleMachine {
     private Presence presence;
     private boolean isWorkDone;
 
-    /** True from an operator's give-up until this leader's log is repaired, or another replica leads. */
-    private boolean isGivingUp;
+    /** True if this leader would leave for a fitter replica. */
+    private boolean seeksSuccessor;
 
-    private boolean hasLastAttemptLackedRoom;
+    private ReplicaList successors = ReplicaList.EMPTY;
 
     /** The last time at which the replica was no leader with a range to repair. */
     private long harmlessMs;
@@ -125,6 +132,7 @@ final class TroubleMachine {
     private long refusesUntilMs = Long.MIN_VALUE;
     private long crawlsUntilMs = Long.MIN_VALUE;
     private long lacksRemoteUntilMs = Long.MIN_VALUE;
+    private IntPredicate mayHaveRemote = _ -> false;
 
     TroubleMachine(long nowMs) {
         pace = new AbsencePace(nowMs);
@@ -140,6 +148,15 @@ final class TroubleMachine {
         return presence;
     }
 
+    boolean seeksSuccessor() {
+        return seeksSuccessor;
+    }
+
+    /** The replicas that may take over according to the last step; empty if any may. */
+    ReplicaList successors() {
+        return successors;
+    }
+
     // Events.
 
     /** The disk has refused records at the log's end. */
@@ -153,8 +170,9 @@ final class TroubleMachine {
         crawlsUntilMs = nowMs + REFUSAL_COUNTS_MS;
     }
 
-    /** This broker cannot read the replica's records in tiered storage. */
-    void lackedRemote(long nowMs) {
+    /** This broker cannot read the replica's records in tiered storage. Only the brokers that pass the test may. */
+    void lackedRemote(IntPredicate mayHave, long nowMs) {
+        mayHaveRemote = mayHave;
         lacksRemoteUntilMs = nowMs + LACK_COUNTS_MS;
     }
 
@@ -175,7 +193,6 @@ final class TroubleMachine {
     }
 
     void gaveUp(OffsetRange hole) {
-        isGivingUp = true;
         retryIf(hole::contains);
     }
 
@@ -189,7 +206,6 @@ final class TroubleMachine {
     void attemptEnded(RepairOutcome outcome, long nowMs) {
         Invariant.check(repair instanceof Rebuilding, "only a running attempt ends");
         Rebuilding was = (Rebuilding) repair;
-        hasLastAttemptLackedRoom = outcome instanceof RepairOutcome.NoRoom;
         int failures = was.failures() + 1;
         long workPauseMs = was.failures() == 0 ? 0 : Math.min(PAUSE_PER_WORK * (nowMs - was.sinceMs()), PAUSE_MS_MAX);
         long retryAtMs = nowMs + Math.max(RETRIES.pauseMs(failures), workPauseMs);
@@ -221,9 +237,14 @@ final class TroubleMachine {
         staleEpoch = repair instanceof Healthy ? -1 : staleEpoch;
         boolean leadsWithDamage = now.leads() && now.log().due().isPresent();
         harmlessMs = leadsWithDamage ? harmlessMs : nowMs;
-        isGivingUp &= leadsWithDamage;
-        Optional<Reason> reason = reasonToLeave(now, nowMs);
-        pace.see(reason.isEmpty() || !(presence instanceof Serving), now.leads(), nowMs);
+        List<Reason> troubles = troubles(now, nowMs);
+        pace.see(troubles.isEmpty() || !(presence instanceof Serving), now.leads(), nowMs);
+        seeksSuccessor = now.canStepAside() && now.leads() && !troubles.isEmpty();
+        Optional<Reason> reason =
+                troubles.stream().filter(why -> mayLeave(why, now, nowMs)).findFirst();
+        successors = reason.filter(_ -> now.leads())
+                .map(why -> successorsFor(why, now, nowMs))
+                .orElse(ReplicaList.EMPTY);
         Presence next = now.canStepAside() ? nextPresence(now, reason, nowMs) : presence;
         if (!next.equals(presence)) {
             actions.addAll(enter(next, now));
@@ -270,25 +291,44 @@ final class TroubleMachine {
         return nowMs < retryAtMs ? repair : new Rebuilding(range, lackedOffset, failures, nowMs);
     }
 
-    private Optional<Reason> reasonToLeave(Situation now, long nowMs) {
-        if (now.isLost()) {
-            return Optional.empty();
-        }
+    /** The reasons for which the replica would leave, the most urgent first. */
+    private List<Reason> troubles(Situation now, long nowMs) {
+        List<Reason> troubles = new ArrayList<>();
         // A crawling replica counts even while it is out of sync. It would catch up, and then hold up producers again.
         if (((refuses(now, nowMs) && now.isInSync()) || crawls(now, nowMs)) && now.canBeSpared()) {
-            return Optional.of(Reason.WRITES);
+            troubles.add(Reason.WRITES);
         }
+        boolean keepsLead = repair instanceof Healthy || isSoonRepaired(now, nowMs);
         if (repair instanceof Truncating) {
-            return Optional.of(Reason.TRUNCATION);
+            troubles.add(Reason.TRUNCATION);
+        } else if (now.leads() && (nowMs < lacksRemoteUntilMs || !keepsLead)) {
+            troubles.add(Reason.READS);
         }
-        boolean keepsLead = repair instanceof Healthy || isSoonRepaired(now, nowMs) || isDroppingRecords();
-        boolean blocksReads = nowMs < lacksRemoteUntilMs || !keepsLead;
-        return blocksReads && now.leads() && now.othersInSync() > 0 ? Optional.of(Reason.READS) : Optional.empty();
+        return now.isLost() ? List.of() : troubles;
     }
 
-    /** No other replica can serve given-up records, and the next leader would begin this repair anew. */
-    private boolean isDroppingRecords() {
-        return isGivingUp && repair instanceof Rebuilding && !hasLastAttemptLackedRoom;
+    private boolean mayLeave(Reason reason, Situation now, long nowMs) {
+        return !now.leads()
+                || (reason == Reason.WRITES && now.comparison().isOutpaced())
+                || !successorsFor(reason, now, nowMs).isEmpty();
+    }
+
+    private ReplicaList successorsFor(Reason reason, Situation now, long nowMs) {
+        if (reason == Reason.WRITES) {
+            ReplicaList quick = now.fittest((_, follower) -> follower.writes() == Writes.QUICK);
+            return quick.isEmpty() && refuses(now, nowMs)
+                    ? now.fittest((_, follower) -> follower.writes() == Writes.SLOW)
+                    : quick;
+        }
+        boolean lacksRemote = nowMs < lacksRemoteUntilMs;
+        // The fitness leaves out a gap in a store that is within reach.
+        Fitness own = lacksRemote
+                ? now.comparison().own().lackingAny()
+                : now.comparison().own();
+        Writes writes = refuses(now, nowMs) ? Writes.NONE : own.writes();
+        return now.fittest((id, follower) -> Fitness.BY_RECORDS.compare(follower, own) < 0
+                && follower.writes().compareTo(writes) >= 0
+                && (!lacksRemote || mayHaveRemote.test(id)));
     }
 
     private boolean isSoonRepaired(Situation now, long nowMs) {

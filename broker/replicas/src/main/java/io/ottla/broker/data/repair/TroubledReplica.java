@@ -3,12 +3,14 @@ package io.ottla.broker.data.repair;
 import io.ottla.broker.data.follow.RangeReads;
 import io.ottla.broker.data.follow.ShardFollower;
 import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.data.partition.Fitness;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.repair.Situation.Flaw;
 import io.ottla.broker.data.repair.TroubleMachine.Action;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.MetadataVersion;
+import io.ottla.controller.image.ReplicaList;
 import io.ottla.storage.log.LogTrust;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.partition.PartitionLog;
@@ -29,6 +31,7 @@ final class TroubledReplica {
     private final RepairJob job;
     private final Holes holes;
     private final GapCheck gaps;
+    private final SuccessorSearch search;
 
     private Optional<ReplicaStatus> status = Optional.empty();
     private long loggedOffset = -1;
@@ -53,6 +56,7 @@ final class TroubledReplica {
         this.machine = new TroubleMachine(turn.steadyMs());
         this.holes = new Holes(partition, service.views(), reads, news, turn);
         this.gaps = new GapCheck(partition, service, follower, reads, news, turn);
+        this.search = new SuccessorSearch(partition, reads, turn);
         BooleanSupplier isStale = () -> machine.isStaleIn(partition.leadership().epoch());
         this.job = new RepairJob(
                 partition,
@@ -117,6 +121,10 @@ final class TroubledReplica {
         Situation now = situation(peers.get());
         Presence before = machine.presence();
         List<Action> actions = machine.step(now, turn.steadyMs());
+        ReplicaList followers = now.partition().isr().without(now.self());
+        search.ask(
+                machine.seeksSuccessor() ? followers : ReplicaList.EMPTY,
+                now.partition().leaderEpoch());
         news.moved(partition, before, machine.presence(), turn);
         status = machine.shown(now, turn.steadyMs()).map(this::statusOf);
         isOver = machine.isOver(now, turn.steadyMs());
@@ -165,7 +173,8 @@ final class TroubledReplica {
         boolean isCommitted = machine.isStaleIn(partition.leadership().epoch()) || due.isEmpty() || !awaitsCommit();
         boolean isSlow = table.writes().paces().isTooSlow(partition);
         // Without proof that other brokers are faster, a slow replica must not leave a partition to a single disk.
-        int leastInSync = isSlow && !table.writes().paces().isOutpaced(partition) ? 2 : 1;
+        boolean isOutpaced = table.writes().paces().isOutpaced(partition);
+        int leastInSync = isSlow && !isOutpaced ? 2 : 1;
         Situation.Disk otherwise = log.space().isShort(turn.nowMs()) ? Situation.Disk.FULL : Situation.Disk.FINE;
         return new Situation(
                 peers.view().nodeId(),
@@ -183,7 +192,11 @@ final class TroubledReplica {
                         .features()
                         .metadataVersion()
                         .filter(MetadataVersion::hasDirectoryAssignment)
-                        .isPresent());
+                        .isPresent(),
+                new Situation.Comparison(
+                        Fitness.of(partition, table, isSlow ? Fitness.Writes.SLOW : Fitness.Writes.QUICK, turn.nowMs()),
+                        search.responses(peers.known().leaderEpoch()),
+                        isOutpaced));
     }
 
     static Flaw flawOf(PartitionLog log) {
@@ -195,22 +208,25 @@ final class TroubledReplica {
 
     private void act(Action action, Situation now) {
         Presence began = machine.presence();
+        ReplicaList successors = machine.successors();
         switch (action) {
             case REBUILD -> job.attempt(((RepairState.Rebuilding) machine.repair()).lackedOffset(), this::attemptEnded);
             case HOLD -> follower.hold(partition, () -> machine.done(began));
             case RELEASE -> follower.release(partition, turn);
-            case STEP_ASIDE -> stepAside(now);
+            case STEP_ASIDE ->
+                table.handOvers()
+                        .begin(partition, now.partition().partitionEpoch(), turn, () -> stepAside(now, successors));
             case TRUNCATE -> truncate(((RepairState.Truncating) machine.repair()).offset(), began);
             case COME_BACK -> service.asideReports().comeBack(partition.id(), partition.name());
         }
     }
 
-    private void stepAside(Situation now) {
+    private void stepAside(Situation now, ReplicaList successors) {
         int epoch = now.partition().partitionEpoch();
         if (machine.crawls(now, turn.steadyMs())) {
-            service.asideReports().leaveSlowDisk(partition.id(), epoch);
+            service.asideReports().leaveSlowDisk(partition.id(), epoch, successors);
         } else {
-            service.asideReports().stepAside(partition.id(), epoch);
+            service.asideReports().stepAside(partition.id(), epoch, successors);
         }
     }
 

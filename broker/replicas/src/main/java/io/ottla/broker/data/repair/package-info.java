@@ -38,7 +38,8 @@
  *
  * A replica <em>steps aside</em> by telling the controller that it lies in the log directory {@code LOST} (KIP-858). Any
  * controller, also Kafka's, then takes it out of the ISR, and elects another leader if needed. The replica returns by
- * naming its real directory, and so does each start. Its log stays open meanwhile.
+ * naming its real directory, and so does each start. Its log stays open meanwhile. A leader steps aside only for a follower
+ * that has shown that it is fitter, and names that follower to the controller.
  *
  * <h2>What a replica does when</h2>
  *
@@ -50,8 +51,9 @@
  *   <dt>the leader's committed records are damaged
  *   <dd>The leader repairs from its followers in the same way. Readers of the damaged offsets get {@code
  *       KAFKA_STORAGE_ERROR} and retry; writes and other reads go on. If the repair lacks a source or room, or takes over
- *       5 s (60 s if {@code min.insync.replicas} needs this replica), the leader steps aside for an in-sync follower. It
- *       returns at once, and goes on with the repair as a follower. A leader without such a follower keeps the lead.
+ *       5 s (60 s if {@code min.insync.replicas} needs this replica), the leader steps aside for an in-sync follower
+ *       that lacks fewer records. It returns at once, and goes on with the repair as a follower. A leader without such a
+ *       follower keeps the lead.
  *   <dt>records above the high watermark are damaged
  *   <dd>The replica stays in sync, and repairs them once they are committed. A truncation after an election may remove
  *       them first. If the damage keeps a follower from fetching, the follower steps aside, truncates the damaged tail,
@@ -74,13 +76,13 @@
  *       can seek past it.
  *   <dt>the disk has no room for the repair
  *   <dd>The repair waits for room for one segment, for which it may use {@code ottla.disk.reserve.bytes}. The replica
- *       keeps its damage and stays in sync; a leader steps aside for a moment. Compaction works on the log's other
+ *       keeps its damage and stays in sync; a leader may step aside for a moment. Compaction works on the log's other
  *       segments. If that frees too little, the operator must make room.
  *   <dt>the disk is full
  *   <dd>If the other in-sync replicas are enough for {@code min.insync.replicas}, the replica steps aside and stays out,
  *       and producers go on with the others. It returns when it has room, or the ISR falls below the minimum, or else
- *       for another try after 20 s to 10 minutes. If the others are not enough, it stays, and a leader keeps the lead. Reads
- *       then go on, and writes fail until there is room.
+ *       for another try after 20 s to 10 minutes. If the others are not enough, it stays. So does a leader whose
+ *       followers are full too. Reads then go on, and writes fail until there is room.
  *   <dt>each write to the disk takes seconds
  *   <dd>The rules of a full disk hold, but the replica first makes sure that the others are faster. It steps aside after
  *       6 s if followers have proved much faster. Without that proof it waits 20 s, and needs two others in sync.
@@ -100,6 +102,7 @@
  *        └──each 250 ms──► TroubledReplica ◄────┘
  *                               ├─ RepairJob ─► RepairAttempt ─► RangeSource, RebuildSource: write and swap a segment
  *                               ├─ Holes ─► HoleSurvey: records that no running replica has
+ *                               ├─ SuccessorSearch: could a follower lead better?
  *                               └─ GapCheck: is a gap damage at all?
  * </pre>
  */

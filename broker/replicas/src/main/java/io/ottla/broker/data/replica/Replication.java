@@ -185,6 +185,15 @@ public final class Replication {
         return Math.max(0, lowest);
     }
 
+    /** The offset below which each replica that could be elected has all records; negative while that is unknown. */
+    public long copiedOffset(long logEndOffset) {
+        long lowest = logEndOffset;
+        for (Follower follower : followers) {
+            lowest = counts(follower.id()) ? Math.min(lowest, follower.logEndOffset()) : lowest;
+        }
+        return lowest;
+    }
+
     /**
      * Notes where a follower's log starts. Returns true if the start has changed. Then a DeleteRecords request that
      * waits for the followers may be complete.

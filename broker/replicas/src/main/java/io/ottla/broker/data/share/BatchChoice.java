@@ -52,6 +52,11 @@ final class BatchChoice {
         return Optional.empty();
     }
 
+    /** The offset at which the result of {@link #walk} begins. */
+    long firstOffset() {
+        return firstChosen.baseOffset();
+    }
+
     private boolean offer(BatchOutline batch) {
         if (firstFound == null) {
             firstFound = batch;

@@ -143,7 +143,7 @@ final class ShareLoad implements ProgressWaits.Waiter {
             case TimestampSearch.Found found ->
                 () -> startAt(stored, Math.min(found.record().offset(), latest));
             case TimestampSearch.NothingFound nothing -> () -> startAt(stored, latest);
-            case TimestampSearch.BehindDamage damage ->
+            case TimestampSearch.AwaitsRepair _ ->
                 () -> share.loadFailed(ShareErrors.of(ErrorCode.KAFKA_STORAGE_ERROR));
             case TimestampSearch.Unfinished unfinished -> () -> search(stored, timestampMs, unfinished.nextOffset());
         };

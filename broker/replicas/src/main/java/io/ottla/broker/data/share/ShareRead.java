@@ -4,6 +4,7 @@ import io.ottla.broker.data.partition.Arrival;
 import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.RecordSources;
+import io.ottla.broker.data.partition.SliceChecks;
 import io.ottla.broker.data.partition.WaitingReader;
 import io.ottla.broker.data.share.flight.Selection;
 import io.ottla.broker.data.share.order.KeptBatches;
@@ -101,8 +102,12 @@ final class ShareRead implements WaitingReader {
         }
         Selection selection = share.select(budget.recordsLeft());
         SharedBatches shared = new SharedBatches(partition, batches.value(), startOffset, settings);
-        Optional<LogSlice> slice = new BatchChoice(selection, maxBytes, budget.isUntouched()).walk(shared);
-        if (slice.isPresent() && !shared.admit(slice.get(), sources)) {
+        BatchChoice choice = new BatchChoice(selection, maxBytes, budget.isUntouched());
+        Optional<LogSlice> slice = choice.walk(shared);
+        SliceChecks checks = table.partitions().coldReads().checks();
+        if (slice.isPresent()
+                && !(checks.admit(partition, choice.firstOffset(), slice.get())
+                        && shared.admit(slice.get(), sources))) {
             return Delivery.failed(share.target(), ErrorCode.KAFKA_STORAGE_ERROR);
         }
         var acquired = share.acquire(session.memberId(), selection);

@@ -6,7 +6,8 @@ import java.util.List;
 
 /**
  * Requests that reach a partition's new leader before it knows that it leads. They wait here for a short time, until
- * the metadata arrives. A refused client would pause before its next attempt. Each shard owns one instance.
+ * the metadata arrives. So do the batches for a leader that is handing over. A refused client would pause before its
+ * next attempt. Each shard owns one instance.
  */
 public final class EarlyRequests {
     /** The metadata is usually a few milliseconds late, and more on a busy machine. */
@@ -27,6 +28,11 @@ public final class EarlyRequests {
                     turn.timers(), (early, nowMs) -> early.request().run());
         }
         room.park(new Early(leaderEpoch, request), List.of(partition), turn.nowMs() + WAIT_MS);
+    }
+
+    /** Runs all requests that wait for a partition. */
+    public void releaseAll(TopicPartition partition) {
+        led(partition, Integer.MAX_VALUE);
     }
 
     /** Called when this broker learns of a partition's leader epoch. Runs the requests that have waited for it. */

@@ -29,7 +29,7 @@ public final class CrossingReads {
         NO_RANGES,
         /** No range contains the consumer's address. */
         OUTSIDE_RANGES,
-        /** The consumer's version of Fetch cannot name another replica, or the consumer sends no leader epochs. */
+        /** The consumer is none of the {@link ReturningClients}, or its version of Fetch cannot name another replica. */
         OLD_CLIENT,
         /** The consumer's rack has no in-sync replica, or the consumer has not followed the redirect. */
         NOT_REDIRECTED

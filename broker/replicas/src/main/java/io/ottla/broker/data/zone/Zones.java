@@ -63,6 +63,11 @@ public final class Zones {
         }
     }
 
+    /** True if {@code replica.selector.class} is set. */
+    public boolean hasSelector() {
+        return hasSelector;
+    }
+
     /** True if consumers are sent to replicas in their own racks. */
     public boolean redirectsConsumers() {
         return hasSelector || !setting.ranges().isEmpty();
@@ -102,7 +107,7 @@ public final class Zones {
     /**
      * Notes records for an application's consumer in {@code rack}, for the advice of {@code ottla status}.
      *
-     * @param suitsFollowers false if the client is too old to be sent to a follower
+     * @param suitsFollowers false if the client might not return from a follower that fails
      */
     public void noteRead(RequestContext context, Optional<String> rack, boolean suitsFollowers, long bytes) {
         if (bytes == 0 || ownRack.isEmpty() || rack.equals(ownRack)) {

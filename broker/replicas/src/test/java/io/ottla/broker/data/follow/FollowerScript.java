@@ -228,6 +228,9 @@ final class FollowerScript implements StuckFollowers {
     }
 
     @Override
+    public void beganRebuild(Partition partition, ShardTurn turn) {}
+
+    @Override
     public void damagedTail(Partition damaged, long offset, ShardTurn turn) {
         events.add("asks for a repair from offset " + offset);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
 import io.ottla.controller.image.DirectoryIds;
+import io.ottla.controller.image.ReplicaList;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.PartitionChangeRecord;
@@ -26,7 +27,7 @@ class AsideReportsTest {
     @BeforeEach
     void stepAside() {
         broker.service.reportMisplaced(reported::addAll);
-        reports.stepAside(replica, 0);
+        reports.stepAside(replica, 0, ReplicaList.EMPTY);
         assertThat(takeReports()).endsWith(DirectoryIds.LOST);
         record(DirectoryIds.LOST);
     }

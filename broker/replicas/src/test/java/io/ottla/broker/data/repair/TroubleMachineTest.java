@@ -2,6 +2,7 @@ package io.ottla.broker.data.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.data.partition.Fitness;
 import io.ottla.broker.data.repair.Presence.Aside;
 import io.ottla.broker.data.repair.Presence.Holding;
 import io.ottla.broker.data.repair.Presence.Leaving;
@@ -18,6 +19,7 @@ import io.ottla.storage.log.OffsetRange;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +39,7 @@ class TroubleMachineTest {
     private boolean isDamaged;
     private boolean isCommitted = true;
     private Disk disk = Disk.FINE;
+    private Map<Integer, Fitness> followers = Map.of(2, Fitness.FULLY_FIT, 3, Fitness.FULLY_FIT);
 
     /** Happens before each step. */
     private Runnable trouble = () -> {};
@@ -52,6 +55,10 @@ class TroubleMachineTest {
                 ReplicaList.of(1, 2, 3), List.of(folder, FOLDER, FOLDER), ReplicaList.of(inSync));
     }
 
+    private static Fitness fitness(long lackedOffsets, boolean takesWrites) {
+        return new Fitness(Long.MAX_VALUE, lackedOffsets, takesWrites ? Fitness.Writes.QUICK : Fitness.Writes.NONE);
+    }
+
     private Presence step() {
         nowMs += STEP_MS;
         trouble.run();
@@ -61,7 +68,8 @@ class TroubleMachineTest {
                 isCommitted,
                 END,
                 false);
-        List<Action> due = machine.step(new Situation(1, partition, minInSync, log, disk, true), nowMs);
+        var comparison = new Situation.Comparison(fitness(isDamaged ? 10 : 0, disk == Disk.FINE), followers, false);
+        List<Action> due = machine.step(new Situation(1, partition, minInSync, log, disk, true, comparison), nowMs);
         actions.addAll(due);
         if (due.contains(Action.REBUILD) && outcome != null) {
             machine.attemptEnded(outcome, nowMs);
@@ -197,26 +205,45 @@ class TroubleMachineTest {
     }
 
     @Test
-    void afterAGiveUpALeaderKeepsTheLeadForAsLongAsItWritesSegments() {
+    void aDamagedLeaderStaysUntilAFollowerLacksFewerRecords() {
         isDamaged = true;
-        outcome = null;
-        machine.gaveUp(RANGE);
-        assertStays(Serving.class);
-        machine.attemptEnded(new RepairOutcome.Advanced(), nowMs);
+        followers = Map.of(2, fitness(10, true));
         assertStays(Serving.class);
 
-        outcome = new RepairOutcome.NoRoom();
-        machine.attemptEnded(outcome, nowMs);
+        followers = Map.of(2, fitness(9, true), 3, fitness(8, true));
         report();
+        assertThat(machine.successors()).isEqualTo(ReplicaList.of(3));
+    }
+
+    /** That follower would hand the lead back for its full disk. */
+    @Test
+    void aDamagedLeaderStaysBesideFullFollowersUnlessItIsFullToo() {
+        isDamaged = true;
+        followers = Map.of(2, fitness(0, false));
+        assertStays(Serving.class);
+
+        refuse();
+        report();
+        assertThat(lostBeside(2, 3)).isInstanceOf(Returning.class);
     }
 
     @Test
-    void aGiveUpDoesNotCountForLaterDamage() {
-        machine.gaveUp(RANGE);
-        step();
+    void aFollowerThatIsOutOfSyncIsNoSuccessor() {
         isDamaged = true;
-        outcome = null;
-        assertThat(report()).isLessThan(10_000);
+        partition = partition(FOLDER, 1, 2);
+        followers = Map.of(3, Fitness.FULLY_FIT);
+        assertStays(Serving.class);
+    }
+
+    @Test
+    void aFullLeaderStaysUntilAFollowerTakesWrites() {
+        refuse();
+        followers = Map.of(2, fitness(0, false), 3, fitness(0, false));
+        assertStays(Serving.class);
+
+        followers = Map.of(2, fitness(0, false), 3, fitness(5, true));
+        report();
+        assertThat(machine.successors()).isEqualTo(ReplicaList.of(3));
     }
 
     @Test
@@ -228,8 +255,9 @@ class TroubleMachineTest {
 
     @Test
     void aLeaderThatLacksRemoteRecordsHandsOverWithoutARepair() {
-        trouble = () -> machine.lackedRemote(nowMs);
+        trouble = () -> machine.lackedRemote(id -> id == 3, nowMs);
         report();
+        assertThat(machine.successors()).isEqualTo(ReplicaList.of(3));
         assertThat(lostBeside(2, 3)).isInstanceOf(Returning.class);
         comeBack(2, 3, 1);
         assertStays(Serving.class);

@@ -1,6 +1,7 @@
 package io.ottla.broker.data.replica;
 
 import io.ottla.controller.image.DirectoryIds;
+import io.ottla.controller.image.HandOver;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
@@ -68,7 +69,8 @@ final class Leader implements ReplicaBrokers {
                 LeaderRecoveryState.RECOVERED,
                 leaderEpoch,
                 partitionEpoch,
-                List.of());
+                List.of(),
+                HandOver.NONE);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.ottla.broker.data.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.controller.image.HandOver;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.wire.api.ErrorCode;
@@ -151,7 +152,8 @@ final class ReplicaCluster {
                 partition.leaderRecoveryState(),
                 partition.leaderEpoch(),
                 partition.partitionEpoch(),
-                List.of());
+                List.of(),
+                HandOver.NONE);
     }
 
     private void elect(int leader) {

@@ -125,10 +125,8 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest,
 
     private static List<ConfigDescription> ofTopic(
             TopicImage topic, ClusterImage image, ConfigDescriptions descriptions, DescribeConfigsResource asked) {
-        List<ConfigDescription> configs = descriptions.ofTopic(
-                image.configs().ofTopic(topic.name()),
-                Objects.requireNonNullElse(asked.configurationKeys(), List.of()));
-        return AutoMinInSync.raisesAll(image, topic) ? ConfigDescriptions.withRaisedMinInSync(configs) : configs;
+        List<ConfigDescription> configs = descriptions.ofTopic(image.configs().ofTopic(topic.name()), namedKeys(asked));
+        return AutoMinInSync.raisesDefault(image, topic) ? ConfigDescriptions.withRaisedMinInSync(configs) : configs;
     }
 
     private DescribeConfigsResult describe(
@@ -160,7 +158,8 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest,
                                 request,
                                 resource,
                                 descriptions.ofGroup(
-                                        image.configs().of(new ConfigResource(ConfigResource.Type.GROUP, name))),
+                                        image.configs().of(new ConfigResource(ConfigResource.Type.GROUP, name)),
+                                        namedKeys(resource)),
                                 ConfigDefinitions.group()::documentation);
             case CLIENT_METRICS ->
                 name.isEmpty()
@@ -245,10 +244,14 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest,
                 .toList();
     }
 
+    private static List<String> namedKeys(DescribeConfigsResource resource) {
+        return Objects.requireNonNullElse(resource.configurationKeys(), List.of());
+    }
+
     /** A missing or empty list of keys stands for all keys. */
     private static Predicate<String> wanted(DescribeConfigsResource resource) {
-        List<String> keys = resource.configurationKeys();
-        return keys == null || keys.isEmpty() ? name -> true : new HashSet<>(keys)::contains;
+        List<String> keys = namedKeys(resource);
+        return keys.isEmpty() ? name -> true : new HashSet<>(keys)::contains;
     }
 
     private static DescribeConfigsResult invalid(String message) {

@@ -1,7 +1,7 @@
 package io.ottla.broker.api.control;
 
 import io.ottla.broker.api.ControllerAnswer;
-import io.ottla.broker.control.link.AsideEpochField;
+import io.ottla.broker.control.link.AsideFields;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
@@ -58,7 +58,8 @@ public final class AssignReplicasToDirsHandler
                                 directory.id(),
                                 topic.topicId(),
                                 partition.partitionIndex(),
-                                AsideEpochField.in(partition.unknownTaggedFields()))));
+                                AsideFields.epochIn(partition.unknownTaggedFields()),
+                                AsideFields.successorsIn(partition.unknownTaggedFields()))));
             }
         }
         controller.submit(

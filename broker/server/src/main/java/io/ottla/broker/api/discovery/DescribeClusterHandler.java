@@ -20,8 +20,8 @@ import io.ottla.wire.message.DescribeClusterResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * DescribeCluster, versions 0 to 2: returns the cluster's id, and its brokers or its controllers. A broker's listener
@@ -34,17 +34,18 @@ import java.util.function.Supplier;
 final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest, DescribeClusterResponse> {
     private final ClusterMembers members;
     private final Supplier<List<Sign>> signs;
-    private final Consumer<List<RawTaggedField>> notices;
+    private final UnaryOperator<List<RawTaggedField>> notices;
     private final List<OwnQuestion> questions;
 
     /**
      * @param members the nodes that the listener describes
-     * @param notices gets the tagged fields of a broker's request with one of the {@link HangNotices}
+     * @param notices gets the tagged fields of a broker's request with one of the {@link HangNotices}, and returns
+     *     those of the response
      */
     DescribeClusterHandler(
             ClusterMembers members,
             Supplier<List<Sign>> signs,
-            Consumer<List<RawTaggedField>> notices,
+            UnaryOperator<List<RawTaggedField>> notices,
             List<OwnQuestion> questions) {
         this.questions = questions;
         this.notices = notices;
@@ -69,7 +70,8 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest,
     public void handle(
             RequestContext context, DescribeClusterRequest request, Responder<DescribeClusterResponse> responder) {
         if (HangNotices.isIn(request.unknownTaggedFields()) && context.access().may(Operation.CLUSTER_ACTION)) {
-            notices.accept(request.unknownTaggedFields());
+            responder.send(answer(context, request).unknownTaggedFields(notices.apply(request.unknownTaggedFields())));
+            return;
         }
         Optional<OwnQuestion> question = questions.stream()
                 .filter(own -> own.isIn(request.unknownTaggedFields()))

@@ -43,6 +43,6 @@ public final class DiscoveryHandlers {
 
     public static List<ApiHandler<?, ?>> ofController(Controller controller) {
         return List.of(
-                new DescribeClusterHandler(new ControllerMembers(controller), List::of, fields -> {}, List.of()));
+                new DescribeClusterHandler(new ControllerMembers(controller), List::of, _ -> List.of(), List.of()));
     }
 }

@@ -79,7 +79,10 @@ final class FetchAnswers {
                 .abortedTransactions(aborted(fetched.aborted()))
                 .records(fetched.records() == null ? BufferRecords.EMPTY : fetched.records());
         FetchedRecords.Offsets offsets = fetched.offsets();
-        if ((offsets.compaction().isPresent() || !offsets.arrivals().isEmpty()) && version >= FIRST_VERSION_WITH_TAGS) {
+        boolean hasNews = offsets.compaction().isPresent()
+                || !offsets.arrivals().isEmpty()
+                || offsets.fitness().isPresent();
+        if (hasNews && version >= FIRST_VERSION_WITH_TAGS) {
             data.unknownTaggedFields(newsOf(offsets));
         }
         fetched.readReplica().ifPresent(data::preferredReadReplica);
@@ -97,6 +100,7 @@ final class FetchAnswers {
         if (!offsets.arrivals().isEmpty()) {
             fields.add(ArrivalNews.toField(offsets.arrivals()));
         }
+        offsets.fitness().ifPresent(fitness -> fields.add(fitness.toField()));
         return fields;
     }
 

@@ -2,12 +2,16 @@ package io.ottla.broker.api.fetch;
 
 import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.fetchsession.PartitionAlarm;
+import io.ottla.broker.data.partition.Fitness;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionReader;
+import io.ottla.broker.data.partition.SliceChecks;
 import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.read.SliceCheck;
 import io.ottla.wire.api.ErrorCode;
+import java.util.Optional;
 
 /** Reads one partition of a fetch, on the partition's shard. Cold records are loaded while the fetch goes on. */
 final class FetchPart implements PartitionReader {
@@ -54,14 +58,35 @@ final class FetchPart implements PartitionReader {
         if (alarm != null && fetched.atEnd()) {
             alarm.set(partition, asked);
         }
-        if (shard.isFirstRead()
-                && !isForRepair()
-                && fetched.recordsSizeInBytes() > 0
-                && fetched.throttling() != Throttling.REMOTE
-                && partition.leadership().replicated()) {
-            partition.log().coldReads().noteSent(shard.readerId(), startOffset, turn.steadyMs());
+        if (isLeaderOf(partition)) {
+            fetched = fetched.with(Fitness.ofFollower(partition, round.loads().table(), turn.nowMs()));
         }
-        round.part().answer(place, fetched);
+        // A read from the disk has just checked cold records.
+        if (isCold || fetched.records() == null) {
+            round.part().answer(place, fetched);
+        } else {
+            checkAndAnswer(partition, startOffset, fetched);
+        }
+    }
+
+    private void checkAndAnswer(Partition partition, long startOffset, FetchedRecords fetched) {
+        SliceChecks checks = round.loads().table().coldReads().checks();
+        Optional<SliceCheck> check = checks.of(partition, startOffset, fetched.records(), isReplica());
+        if (check.isEmpty()) {
+            round.part().answer(place, fetched);
+            return;
+        }
+        checks.run(partition, check.get(), verdict -> {
+            if (verdict == SliceChecks.Verdict.SOUND) {
+                round.part().answer(place, fetched);
+            } else if (verdict == SliceChecks.Verdict.OUTDATED && !isForRepair() && !isLeaderOf(partition)) {
+                // The reader asks again. A replica in search of records would take this for a sign that there are none.
+                round.part().answer(place, fetched.withoutRecords().asExhausted());
+            } else {
+                fetched.release();
+                failed(ErrorCode.KAFKA_STORAGE_ERROR);
+            }
+        });
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.ottla.broker.api.fetch;
 import io.ottla.broker.data.fetchsession.FetchTarget;
 import io.ottla.broker.data.fetchsession.FetchedPartition;
 import io.ottla.broker.data.partition.CompactionNews;
+import io.ottla.broker.data.partition.Fitness;
 import io.ottla.broker.data.partition.LeadingGap;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.read.LogSlice;
@@ -46,15 +47,22 @@ record FetchedRecords(
             long logStartOffset,
             Optional<CompactionNews> compaction,
             Optional<LeadingGap> gap,
-            Arrivals arrivals) {
-        static final Offsets UNKNOWN = new Offsets(-1, -1, -1, Optional.empty(), Optional.empty(), Arrivals.NONE);
+            Arrivals arrivals,
+            Optional<Fitness> fitness) {
+        static final Offsets UNKNOWN =
+                new Offsets(-1, -1, -1, Optional.empty(), Optional.empty(), Arrivals.NONE, Optional.empty());
 
         Offsets with(Optional<LeadingGap> found) {
-            return new Offsets(highWatermark, lastStableOffset, logStartOffset, compaction, found, arrivals);
+            return new Offsets(highWatermark, lastStableOffset, logStartOffset, compaction, found, arrivals, fitness);
+        }
+
+        Offsets with(Fitness own) {
+            return new Offsets(
+                    highWatermark, lastStableOffset, logStartOffset, compaction, gap, arrivals, Optional.of(own));
         }
 
         Offsets with(Arrivals ofRecords) {
-            return new Offsets(highWatermark, lastStableOffset, logStartOffset, compaction, gap, ofRecords);
+            return new Offsets(highWatermark, lastStableOffset, logStartOffset, compaction, gap, ofRecords, fitness);
         }
     }
 
@@ -149,6 +157,22 @@ record FetchedRecords(
     /** True if a throttle or a lack of files has kept records back. */
     boolean isWithheld() {
         return throttling == Throttling.WITHHELD;
+    }
+
+    /** Adds what a follower tells its leader about itself. */
+    FetchedRecords with(Fitness fitness) {
+        return new FetchedRecords(
+                target,
+                error,
+                offsets.with(fitness),
+                records,
+                aborted,
+                divergingEpoch,
+                readReplica,
+                exhausted,
+                atEnd,
+                throttling,
+                leaderBytes);
     }
 
     FetchedRecords asExhausted() {

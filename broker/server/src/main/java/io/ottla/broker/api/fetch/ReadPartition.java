@@ -219,7 +219,8 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 partition.log().logStartOffset(),
                 terms.fromFollower() || terms.isForRepair() ? CompactionNews.of(partition) : Optional.empty(),
                 Optional.empty(),
-                Arrivals.NONE);
+                Arrivals.NONE,
+                Optional.empty());
     }
 
     /** The error for this fetch, or {@link ErrorCode#NONE}. */

@@ -22,7 +22,6 @@ final class ShardFetch {
     private final FileBudget files;
     private final FetchTerms terms;
     private final FollowerNews news;
-    private final boolean isFirstRead;
     private final FetchBudget budget;
     private long awaitedBytes;
 
@@ -41,15 +40,14 @@ final class ShardFetch {
                 ? (partition, asked) -> table.replicated()
                         .fetched(partition, terms.follower(), asked.followerLogStartOffset(), asked.fetchOffset(), turn)
                 : FollowerNews.NONE;
-        return new ShardFetch(table, terms, news, true);
+        return new ShardFetch(table, terms, news);
     }
 
     static ShardFetch later(PartitionTable table, FetchTerms terms) {
-        return new ShardFetch(table, terms, FollowerNews.NONE, false);
+        return new ShardFetch(table, terms, FollowerNews.NONE);
     }
 
-    private ShardFetch(PartitionTable table, FetchTerms terms, FollowerNews news, boolean isFirstRead) {
-        this.isFirstRead = isFirstRead;
+    private ShardFetch(PartitionTable table, FetchTerms terms, FollowerNews news) {
         this.sources = table.sources();
         this.files = table.environment().files().budget();
         this.terms = terms;
@@ -127,10 +125,6 @@ final class ShardFetch {
 
     boolean isForRepair() {
         return terms.isForRepair();
-    }
-
-    boolean isFirstRead() {
-        return isFirstRead;
     }
 
     /** The broker of a follower, or -1 for a consumer. */

@@ -6,16 +6,17 @@ import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.zone.ReturningClients;
 import io.ottla.broker.data.zone.Zones;
 import io.ottla.broker.data.zone.Zones.Traffic;
 import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.net.Attachments;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -47,13 +48,14 @@ final class ZoneFetch {
     private final boolean namesRack;
     private final boolean isOfApplication;
 
-    /** False for a consumer that cannot read from a follower, or might not leave a follower that has died. */
+    /**
+     * True for a consumer that is known to leave a follower that has failed. Also true for any consumer that asks for
+     * Kafka's own feature: it has a {@code client.rack}, and the broker a {@code replica.selector.class}.
+     */
     private final boolean suitsFollowers;
 
-    /** Whether a connection's last request with partitions had their leader epochs. Within a session, many have none. */
-    private static final class Epochs {
-        private boolean areNamed;
-    }
+    /** What {@link ReturningClients} says of a connection's software. */
+    private record Known(boolean returnsToLeader) {}
 
     /** Called on the thread that handles the request. */
     ZoneFetch(Zones zones, ClusterView view, RequestContext context, FetchRequest request, int replicaId) {
@@ -74,22 +76,13 @@ final class ZoneFetch {
         this.suitsFollowers = isOfApplication
                 && rack.isPresent()
                 && context.apiVersion() >= FIRST_VERSION_WITH_RACK
-                && (namesRack || namesEpochs(connection, request));
+                && ((namesRack && zones.hasSelector()) || returnsToLeader(connection.attachments()));
     }
 
-    /**
-     * Clients without leader epochs (KIP-320), such as librdkafka before 2.1 and KafkaJS, wait for a dead follower for
-     * five minutes. So they read from followers only if they ask for that by {@code client.rack}.
-     */
-    private static boolean namesEpochs(ConnectionInfo connection, FetchRequest request) {
-        Epochs epochs = connection.attachments().get(Epochs.class, Epochs::new);
-        for (FetchRequest.FetchTopic topic : request.topics()) {
-            if (!topic.partitions().isEmpty()) {
-                epochs.areNamed = topic.partitions().getFirst().currentLeaderEpoch() >= 0;
-                break;
-            }
-        }
-        return epochs.areNamed;
+    private static boolean returnsToLeader(Attachments connection) {
+        return connection
+                .get(Known.class, () -> new Known(ReturningClients.include(connection.software())))
+                .returnsToLeader();
     }
 
     /** Returns the notes of the shard that owns a partition. */
@@ -111,7 +104,7 @@ final class ZoneFetch {
         }
         Redirects.Request request = connection
                 .attachments()
-                .get(Redirects.Consumer.class, this::newConsumer)
+                .get(Redirects.Consumer.class, Redirects.Consumer::new)
                 .nextRequest(context.receivedAtMs());
         var reader = new RackAwareSelector.Reader(request, rack, namesRack, connection.listenerName(), isolation);
         return new RackAwareSelector(views, redirects.get(), reader);
@@ -125,13 +118,6 @@ final class ZoneFetch {
                         .attachments()
                         .find(Redirects.Consumer.class)
                         .isPresent();
-    }
-
-    private Redirects.Consumer newConsumer() {
-        var consumer = new Redirects.Consumer(
-                Objects.hash(context.connection().remote().getAddress(), context.clientId()));
-        context.connection().attachments().whenClosed(consumer::closed);
-        return consumer;
     }
 
     /** Counts the request and its response, before the response is sent. */

@@ -82,8 +82,7 @@ record OffsetLookup(
             if (unread.isPresent()) {
                 return Arrival.of(after(new TimestampSearch.Unfinished(unread.getAsLong()), partition));
             }
-            return sources.maxTimestamp(partition)
-                    .then(found -> Arrival.of(visible(partition, found.orElse(Answer.NOTHING))));
+            return sources.maxTimestamp(partition).then(result -> Arrival.of(after(result, partition)));
         }
         if (timestampMs >= 0) {
             return sources.firstAtOrAfter(partition, timestampMs, fromOffset)
@@ -121,7 +120,7 @@ record OffsetLookup(
         return switch (result) {
             case TimestampSearch.Found found -> visible(partition, found.record());
             case TimestampSearch.NothingFound nothing -> Answer.of(Answer.NOTHING);
-            case TimestampSearch.BehindDamage damage -> Answer.failed(ErrorCode.KAFKA_STORAGE_ERROR);
+            case TimestampSearch.AwaitsRepair _ -> Answer.failed(ErrorCode.KAFKA_STORAGE_ERROR);
             case TimestampSearch.Unfinished unfinished ->
                 Answer.goingOn(new OffsetLookup(
                         timestampMs, currentLeaderEpoch, replicaId, isolation, version, unfinished.nextOffset()));

@@ -9,6 +9,7 @@ import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.budget.Sender;
 import io.ottla.storage.producer.ProducerRoom;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Admission;
 import java.nio.ByteBuffer;
 
@@ -16,13 +17,14 @@ import java.nio.ByteBuffer;
 record ShardAppends(PartitionTable table, TransactionGuards guards, RetryOrder order) {
     /**
      * Appends a batch. Producers may learn of a new leader before the leader itself does. The batch then waits for a
-     * short time.
+     * short time, as it does while the leader hands over. A longer wait would keep the memory that the followers'
+     * fetches need.
      */
     void append(IncomingBatch batch, Sender.Source client, short acks, ShardTurn turn, AppendReply.Receiver to) {
         Partition partition = table.online(batch.partition());
         if (partition == null) {
             appendWhenOpen(batch, client, acks, turn, to);
-        } else if (partition.mayLeadSoon(turn.steadyMs())) {
+        } else if (partition.mayLeadSoon(turn.steadyMs()) || isPaused(partition, acks)) {
             table.early()
                     .park(
                             batch.partition(),
@@ -32,6 +34,11 @@ record ShardAppends(PartitionTable table, TransactionGuards guards, RetryOrder o
         } else {
             appendNow(partition, batch, client, acks, turn, to);
         }
+    }
+
+    /** A batch with acks=0 is never sent again, so its best chance is this leader. */
+    private boolean isPaused(Partition partition, short acks) {
+        return acks != 0 && table.handOvers().isPaused(partition);
     }
 
     private void appendWhenOpen(
@@ -54,6 +61,10 @@ record ShardAppends(PartitionTable table, TransactionGuards guards, RetryOrder o
             short acks,
             ShardTurn turn,
             AppendReply.Receiver to) {
+        if (isPaused(partition, acks)) {
+            to.accept(AppendReply.refused(ErrorCode.NOT_LEADER_OR_FOLLOWER));
+            return;
+        }
         Admission admission = order.admit(partition, batch, turn);
         if (admission instanceof Admission.Refused refused) {
             table.refuse(batch.partition(), refused, batch.sentBytes(), to);
@@ -61,7 +72,7 @@ record ShardAppends(PartitionTable table, TransactionGuards guards, RetryOrder o
         }
         ByteBuffer bytes = ((Admission.Admitted) admission).batch().bytes();
         ProducerRoom room = partition.log().producers().room();
-        room.chargeTo(client);
+        room.chargeTo(client, turn.nowMs());
         try {
             appendAdmitted(batch, bytes, acks, turn, to);
         } finally {

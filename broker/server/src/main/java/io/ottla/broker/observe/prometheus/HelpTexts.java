@@ -33,6 +33,7 @@ final class HelpTexts {
                     "replication_buffer_max_bytes",
                     "The limit on the buffers for records that followers and mirrors fetch"),
             entry("replication_buffer_waiting_fetches", "Fetches of replicas that catch up, and wait for a buffer"),
+            entry("connections_heap_bytes", "Heap that connections keep, of at most a quarter of the heap"),
             entry("requests_in_flight_bytes", "Bytes of requests that are being read or have no response yet"),
             entry("user_received_bytes_total", "Bytes of the requests of the user"),
             entry("user_sent_bytes_total", "Bytes of the responses to the user"),

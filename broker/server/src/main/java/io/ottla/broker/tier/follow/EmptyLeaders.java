@@ -207,7 +207,7 @@ final class EmptyLeaders implements LeadGate, PartitionWatcher {
                                 + " is empty on this broker, and serves no client until tiered storage tells where it ends: "
                                 + reason);
                 if (bucket.tiering().isStoreMissing()) {
-                    bucket.table().failures().lacksRemoteRecords(partition, turn);
+                    bucket.table().failures().lacksRemoteRecords(partition, _ -> true, turn);
                 }
                 bucket.retry(++failures, turn, this::begin);
             }

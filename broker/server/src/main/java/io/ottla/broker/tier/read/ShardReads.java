@@ -47,6 +47,11 @@ final class ShardReads implements RemoteRecords {
     }
 
     @Override
+    public boolean isOutOfReach() {
+        return loop.reads.tiering.isOutOfReach();
+    }
+
+    @Override
     public void charge(int bytes) {
         loop.reads.charge(bytes, loop.turn.nowMs());
     }

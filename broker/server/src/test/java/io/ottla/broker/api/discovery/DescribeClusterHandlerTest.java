@@ -19,7 +19,7 @@ class DescribeClusterHandlerTest {
 
     private DescribeClusterResponse call(int version, DescribeClusterRequest request) {
         DescribeClusterHandler handler = new DescribeClusterHandler(
-                new BrokerMembers(cluster::image, new NodeAddresses(1, Set.of())), List::of, fields -> {}, List.of());
+                new BrokerMembers(cluster::image, new NodeAddresses(1, Set.of())), List::of, _ -> List.of(), List.of());
         return Calls.call(handler, version, request, DescribeClusterResponse::read);
     }
 

@@ -20,7 +20,7 @@ class HangNoticeTest {
     private final TestCluster cluster =
             new TestCluster().broker(1, false, "PLAINTEXT").broker(2, true, "PLAINTEXT");
     private long nowMs;
-    private final HangNotices notices = new HangNotices(() -> nowMs);
+    private final HangNotices notices = new HangNotices(() -> nowMs, () -> true);
 
     @SuppressWarnings("unchecked")
     private void tell(int brokerId, String detail, Access access) {

@@ -12,6 +12,7 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.FetchResponse;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ class DamagedReplicaTest {
 
     @BeforeEach
     void fill() {
+        broker.service.jobs().requests().timeBy(broker::nowMs, broker::nowMs);
         topic.requests.appendAll(ReplicatedTopic.NAME, 0, "a", "b", "c");
     }
 
@@ -60,15 +62,42 @@ class DamagedReplicaTest {
         assertThat(topic.partition().log().health().damage()).containsExactly(new OffsetRange(1, 2));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {6, 10, 14, 65})
+    void aByteThatChangesJustAfterAReadReachesNoConsumer(int position) throws IOException {
+        broker.advance(500);
+        assertThat(read(0)).isEqualTo("0:a 1:b 2:c");
+        flip(position);
+
+        assertThat(List.of(read(0), read(0), read(1)))
+                .containsExactly("KAFKA_STORAGE_ERROR", "0:a", "KAFKA_STORAGE_ERROR");
+    }
+
     @Test
-    void recordsThatAFollowerKeepsAskingForAreChecked() throws IOException {
+    void aLargeReadIsCheckedToo() throws IOException {
+        topic.requests.appendAll(ReplicatedTopic.NAME, 0, "d".repeat(100_000));
+        broker.advance(500);
+        assertThat(read(0)).startsWith("0:a 1:b 2:c 3:d");
+        flip(90_000);
+
+        assertThat(List.of(read(0), read(0))).containsExactly("KAFKA_STORAGE_ERROR", "0:a 1:b 2:c");
+    }
+
+    @Test
+    void aFollowerThatHasFallenBehindGetsCheckedRecords() throws IOException {
         flip(14);
-        for (int i = 0; i < 3; i++) {
-            read(i);
-            assertThat(topic.fetch(ReplicatedTopic.TWO, 1).errorCode()).isZero();
-            broker.advance(300);
-        }
+        broker.advance(2_000);
         assertThat(topic.fetch(ReplicatedTopic.TWO, 1).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+    }
+
+    /** The changed leader epoch shows that nothing was checked. */
+    @Test
+    void readersAtTheEndPayForNoCheck() throws IOException {
+        flip(14);
+        broker.advance(200);
+        assertThat(read(0)).isEqualTo("0:a 1:b 2:c");
+        broker.advance(700);
+        assertThat(topic.fetch(ReplicatedTopic.TWO, 1).errorCode()).isZero();
     }
 
     @Test

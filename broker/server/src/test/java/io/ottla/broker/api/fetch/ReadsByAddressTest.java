@@ -28,6 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** This broker is in the rack "a", and broker 2 in "b". Both have the one record of the partition. */
 class ReadsByAddressTest {
@@ -43,6 +45,7 @@ class ReadsByAddressTest {
     @BeforeEach
     void leadOneRecord() {
         broker.service.partitions().serveBy(zones);
+        useSoftware("apache-kafka-java", "4.4.0");
         broker.service.jobs().requests().timeBy(broker::nowMs, broker::nowMs);
         register(SimulatedBroker.NODE_ID, broker.incarnationId, "a");
         register(OTHER, new Uuid(2, 2), "b");
@@ -84,6 +87,10 @@ class ReadsByAddressTest {
         broker.apply(record);
         broker.publishWithoutSettling();
         broker.settle();
+    }
+
+    private void useSoftware(String name, String version) {
+        broker.connection().attachments().setSoftware(new ClientSoftware(name, version));
     }
 
     private void putClientInto(String rack) {
@@ -156,17 +163,62 @@ class ReadsByAddressTest {
         assertThat(zones.crossingReads(broker.nowMs() + 10 * 60_000)).isEmpty();
     }
 
-    @Test
-    void aClientWithoutLeaderEpochsIsRedirectedOnlyIfItNamesItsRack() {
-        FetchRequest request = Requests.fetchRequest("orders", Requests.at(0, 0));
+    @ParameterizedTest
+    @CsvSource({
+        "apache-kafka-java, 3.4.0",
+        "apache-kafka-java, 3.10.0",
+        "apache-kafka-java, 5.0.0-SNAPSHOT",
+        "apache-kafka-java, 7.4.0-ccs",
+        "librdkafka, 2.6.1",
+        "librdkafka, v2.4.0-rdkafka-ruby-v0.19.0-librdkafka-v2.8.0",
+        "confluent-kafka-go, 2.14.0",
+        "confluent-kafka-python, 1.7.0-rdkafka-2.16.0-O0"
+    })
+    void aClientThatIsKnownToComeBackIsRedirected(String name, String version) {
+        useSoftware(name, version);
 
-        assertServed(fetch(request));
-        assertRedirected(fetch(request.rackId("b")));
+        assertRedirected(fetch(at(0)));
+    }
+
+    /** Only Kafka's selector would let them leave the leader, even if they name their rack. */
+    @ParameterizedTest
+    @CsvSource({
+        "apache-kafka-java, 2.8.2",
+        "apache-kafka-java, 3.3.1",
+        "apache-kafka-java, 6.2.0-ccs",
+        "apache-kafka-java, 7.3.0-ce",
+        "apache-kafka-java, unknown",
+        "apache-kafka-java, 99999999999.0.0",
+        "librdkafka, 2.6.0",
+        "confluent-kafka-python, 2.14.0-rdkafka-2.0.2",
+        "kgo, v1.22.3",
+        "sarama, 4.0.0",
+        "unknown, unknown"
+    })
+    void anyOtherClientReadsFromTheLeaderAndIsNoted(String name, String version) {
+        useSoftware(name, version);
+
+        assertServed(fetch(at(0)));
+        assertServed(fetch(at(0).rackId("b")));
+        assertThat(zones.crossingReads(broker.nowMs()))
+                .extracting(CrossingReads.Sum::cause)
+                .containsExactly(CrossingReads.Cause.OLD_CLIENT);
+    }
+
+    @Test
+    void kafkasSelectorRedirectsAnyClientThatNamesItsRack() {
+        var withSelector = new Zones(Optional.of("a"), true, new MetricsRegistry());
+        withSelector.configure(BrokerConfigs.of(Map.of(RackRanges.KEY, "127.0.0.0/8:b,::1/128:b")));
+        broker.service.partitions().serveBy(withSelector);
+        useSoftware("kgo", "v1.22.3");
+
+        assertServed(fetch(at(0)));
+        assertRedirected(fetch(at(0).rackId("b")));
     }
 
     @Test
     void mirrorsAndBackupsAreNeverRedirected() {
-        broker.connection().attachments().setSoftware(new ClientSoftware("ottla", "1"));
+        useSoftware("ottla", "1");
 
         assertServed(fetch(at(0)));
     }

@@ -3,30 +3,27 @@ package io.ottla.broker.api.fetch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.TopicPartition;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RedirectsTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final int NOTES_MAX = 4;
-    private static final int NAME = 7;
 
     private final Redirects redirects = new Redirects(NOTES_MAX);
-    private Redirects.Consumer consumer = new Redirects.Consumer(NAME);
+    private Redirects.Consumer consumer = new Redirects.Consumer();
     private long nowMs = 1_000_000;
 
     private boolean isRedirectedAt(long offset) {
         return redirects.toFollower(consumer.nextRequest(nowMs), ORDERS, offset);
     }
 
-    private void reconnect() {
-        consumer.closed();
-        consumer = new Redirects.Consumer(NAME);
-    }
-
     @Test
-    void aConsumerThatHasReadAtTheFollowerIsRedirectedAgain() {
-        assertThat(List.of(isRedirectedAt(0), isRedirectedAt(5))).containsOnly(true);
+    void aConsumerThatHasReadAtTheFollowerGetsRecordsAndSoonAnotherRedirect() {
+        assertThat(isRedirectedAt(0)).isTrue();
+        nowMs += 5 * 60_000;
+        assertThat(isRedirectedAt(5)).isFalse();
+        nowMs += Redirects.BRIEF_HOLD_MS;
+        assertThat(isRedirectedAt(6)).isTrue();
     }
 
     @Test
@@ -53,6 +50,20 @@ class RedirectsTest {
         assertThat(redirected).isEqualTo(10);
     }
 
+    /** Grafana Mimir has four fetches in flight, each for another range of offsets. */
+    @Test
+    void aConsumerThatNeverFollowsGetsFewRedirectsWhateverItsOffsets() {
+        int redirected = 0;
+        long requests = 0;
+        for (long endMs = nowMs + 3_600_000; nowMs < endMs; nowMs += 10) {
+            if (isRedirectedAt(requests++ % 4 * 1_000)) {
+                redirected++;
+            }
+        }
+
+        assertThat(redirected).isEqualTo(10);
+    }
+
     @Test
     void theHoldLastsTenTimesAsLongAsTheFailedAttempt() {
         assertThat(isRedirectedAt(0)).isTrue();
@@ -66,35 +77,17 @@ class RedirectsTest {
     }
 
     @Test
-    void aConsumerThatReconnectsAfterEachFailureIsServedAtItsThirdConnection() {
-        assertThat(isRedirectedAt(0)).isTrue();
-        reconnect();
-        assertThat(isRedirectedAt(0)).isTrue();
-        reconnect();
-        assertThat(isRedirectedAt(0)).isFalse();
-    }
-
-    @Test
-    void aProgramThatReadsATopicAgainMuchLaterIsRedirected() {
-        for (int run = 0; run < 3; run++) {
-            assertThat(isRedirectedAt(0)).isTrue();
-            nowMs += Redirects.RECONNECT_MS;
-            reconnect();
-        }
-    }
-
-    @Test
-    void openConnectionsWithOneNameAreEachRedirected() {
+    void eachConnectionIsRedirected() {
         for (int count = 0; count < NOTES_MAX; count++) {
-            consumer = new Redirects.Consumer(NAME);
+            consumer = new Redirects.Consumer();
             assertThat(isRedirectedAt(0)).isTrue();
         }
     }
 
     @Test
     void withoutRoomForANoteTheLeaderServesUntilAnOldNoteCanGo() {
-        for (int name = 0; name < NOTES_MAX; name++) {
-            redirects.toFollower(new Redirects.Consumer(name).nextRequest(nowMs), ORDERS, 0);
+        for (int count = 0; count < NOTES_MAX; count++) {
+            redirects.toFollower(new Redirects.Consumer().nextRequest(nowMs), ORDERS, 0);
         }
 
         assertThat(isRedirectedAt(0)).isFalse();

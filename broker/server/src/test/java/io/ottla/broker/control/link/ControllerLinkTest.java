@@ -163,6 +163,25 @@ class ControllerLinkTest {
                 .isEqualTo(after.topicId());
     }
 
+    /** A follower learns of a commit after the leader has replied. So each attempt is a race. */
+    @Test
+    void aNodeKnowsANewTopicBeforeItReportsTheCreation() throws Exception {
+        ControllerNode follower = otherThan(waitForLeader());
+        addBroker(follower);
+
+        for (int attempt = 0; attempt < 50; attempt++) {
+            var topic = new NewTopic("used-" + attempt, 1, (short) 1, List.of(), Map.of());
+            Result<List<CreateTopics.Outcome>> created = new Result<>();
+            follower.link.createTopics(new CreateTopics(List.of(topic), false), created);
+            created.get();
+            assertThat(follower.controller.image().topics().topic(topic.name())).isNotNull();
+
+            createTopic(follower, "requested-" + attempt, 60_000);
+            assertThat(follower.controller.image().topics().topic("requested-" + attempt))
+                    .isNotNull();
+        }
+    }
+
     @Test
     void aBrokerKeepsItsEpochAtTheNextLeader() throws Exception {
         ControllerNode leader = waitForLeader();

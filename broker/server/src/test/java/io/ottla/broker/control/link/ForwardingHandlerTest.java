@@ -32,7 +32,10 @@ class ForwardingHandlerTest {
                         new AlterConfigsResource().resourceType(LOGGERS).resourceName(Integer.toString(BROKER_ID))));
 
         IncrementalAlterConfigsResponse response = Calls.call(
-                new ForwardingHandler<>(handler, null, null), VERSION, request, IncrementalAlterConfigsResponse::read);
+                new ForwardingHandler<>(handler, null, null, null),
+                VERSION,
+                request,
+                IncrementalAlterConfigsResponse::read);
 
         assertThat(response.responses()).hasSize(1);
         assertThat(response.responses().getFirst().errorCode()).isZero();

@@ -195,7 +195,7 @@ class MembershipTest {
         shard.send(disks::check);
 
         for (int check = 0; check < 16; check++) {
-            shard.send(turn -> disks.heard(2, Set.of(2), turn));
+            shard.send(turn -> disks.heard(2, Set.of(2), false, turn));
             pass(500);
         }
         assertThat(membership.isFenced()).isTrue();

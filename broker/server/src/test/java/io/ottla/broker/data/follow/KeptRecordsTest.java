@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.ReplicatedTopic;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.Shard;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.log.GapSource;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.message.FetchResponse.EpochEndOffset;
 import io.ottla.wire.message.FetchResponse.PartitionData;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,6 +88,30 @@ class KeptRecordsTest {
                 .log();
 
         assertThat(List.of(reopened.logEndOffset(), reopened.highWatermark())).containsExactly(2L, 0L);
+    }
+
+    /** No change of the ISR follows, at which the repairs would look at the log. */
+    @Test
+    void aCutIntoCompactedRecordsReportsItsRebuild() {
+        List<Partition> reported = new ArrayList<>();
+        follower.reportTo(new StuckFollowers() {
+            @Override
+            public void stale(Partition partition, ShardTurn turn) {}
+
+            @Override
+            public void damagedTail(Partition partition, long offset, ShardTurn turn) {}
+
+            @Override
+            public void beganRebuild(Partition partition, ShardTurn turn) {
+                reported.add(partition);
+            }
+        });
+        log.cuts().gaps().note(new GapSource(3, 1));
+        divergeAt(1);
+        broker.advance(6_000);
+
+        assertThat(log.rebuilds().fetches()).isTrue();
+        assertThat(reported).containsExactly(topic.partition());
     }
 
     @Test

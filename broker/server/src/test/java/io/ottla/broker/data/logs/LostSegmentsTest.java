@@ -46,8 +46,8 @@ class LostSegmentsTest {
         try (StoppedFolder folder = StoppedFolder.lock(
                         replica.stop().disk, replica.ledger().getParent())
                 .orElseThrow()) {
-            assertThat(folder.forgetDamage(new TopicPartition(RestartedReplica.TOPIC, 0)))
-                    .isTrue();
+            assertThat(folder.forgetDamage(List.of(new TopicPartition(RestartedReplica.TOPIC, 0))))
+                    .isNotEmpty();
         }
         assertThat(replica.start().log().health().condition()).isEqualTo(new LogCondition(LogTrust.UNSURE, List.of()));
     }

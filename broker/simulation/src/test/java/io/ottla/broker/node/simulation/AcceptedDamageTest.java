@@ -203,8 +203,11 @@ class AcceptedDamageTest {
                 List.of(2, 3).forEach(node -> partition.flip(node, 1, 2));
                 partition.restart(1, () -> partition.lose(1, 1));
                 partition.cluster.network().advance(120_000);
-                advanceUntil(partition, () -> partition.state().leader() != 1);
-                advanceUntil(partition, () -> partition.state().leader() == 1);
+                // Node 1 hands the lead back at once, and keeps it for some seconds the next time.
+                partition.cluster.operator().prefer(partition.id(), 1);
+                partition.cluster.run(5_000);
+                partition.cluster.operator().prefer(partition.id(), 1);
+                partition.await("node 1 leads", () -> partition.state().leader() == 1);
                 partition.configure("unclean.leader.election.enable", "true");
                 partition.cluster.run(800);
 

@@ -75,6 +75,7 @@ final class Accidents {
         POWER_FAILURE_AFTER_MOVE(3),
         SHARED(6),
         ONE_BATCH_DAMAGED_EVERYWHERE(2),
+        CHOSEN_ELECTIONS(20),
         SERIES(4);
 
         private final int weight;
@@ -148,6 +149,7 @@ final class Accidents {
             case POWER_FAILURE_AFTER_MOVE -> new LoneHolders(cluster, disks, hosts).losePowerAfterMove();
             case SHARED -> new SharedAccidents(cluster, disks).causeAny();
             case ONE_BATCH_DAMAGED_EVERYWHERE -> new SharedAccidents(cluster, disks).damageOneBatch();
+            case CHOSEN_ELECTIONS -> new ChosenElections(cluster).accident();
             case SERIES -> series();
         };
         awaitWrites(kind.toString(), withinMs);

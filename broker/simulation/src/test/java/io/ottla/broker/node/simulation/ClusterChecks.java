@@ -75,7 +75,12 @@ final class ClusterChecks {
         of(id).ifPresent(records -> records.assigned(now));
         // Brokers remove records from these topics, so their clients check them.
         if (id.topic().contains(BackupModel.RENAMED)
-                || List.of(KeyedWriter.TOPIC, SimulatedQueue.STATES, TieredPlan.TOPIC, SchemaTopic.NAME)
+                || List.of(
+                                KeyedWriter.TOPIC,
+                                SimulatedQueue.STATES,
+                                TieredPlan.TOPIC,
+                                SchemaTopic.NAME,
+                                ChosenElections.TOPIC)
                         .contains(id.topic())) {
             return;
         }

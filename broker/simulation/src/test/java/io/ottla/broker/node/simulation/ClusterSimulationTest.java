@@ -53,6 +53,7 @@ class ClusterSimulationTest {
                 }
             }
             cluster.found();
+            cluster.elections().enforce();
             switch (pace) {
                 case USUAL -> new Accidents(cluster).causeAny();
                 case HURRIED -> storm(cluster);
@@ -67,6 +68,7 @@ class ClusterSimulationTest {
         ClusterFaults faults = new ClusterFaults(cluster, ClusterFaults.Severity.DESTRUCTIVE);
         for (int step = 0; step < STORM_STEPS; step++) {
             faults.strike();
+            cluster.elections().noteFault();
             cluster.step();
         }
     }

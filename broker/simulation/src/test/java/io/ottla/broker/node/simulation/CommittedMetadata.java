@@ -82,6 +82,7 @@ final class CommittedMetadata {
                     "node " + node.id + " has committed " + own.applied() + ", and another the epoch " + epoch);
         }
         if (own.applied().offset() > image.applied().offset()) {
+            cluster.elections().see(own.nodes());
             image = own;
             followPartitions();
         }
@@ -102,6 +103,7 @@ final class CommittedMetadata {
                     cluster.log().trace("metadata " + lastChangeOffset + ": " + describe(id));
                 }
                 cluster.checks().changed(id, now);
+                cluster.elections().changed(id, before.get(id), now);
                 if (now.directories().contains(DirectoryIds.LOST)) {
                     whenAside.run();
                     whenAside = () -> {};

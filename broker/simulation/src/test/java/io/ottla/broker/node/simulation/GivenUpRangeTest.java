@@ -247,6 +247,7 @@ class GivenUpRangeTest {
 
             partition.blockRepairs(first);
             partition.giveUp(TRANSACTIONS);
+            partition.cluster.operator().prefer(partition.id(), 3 - first);
             partition.await("the other leads", () -> partition.state().leader() == 3 - first);
             partition.cluster.host(first).disk().heal();
             partition.cluster.run(2_000);

@@ -30,19 +30,6 @@ class HinderedRepairTest {
     }
 
     @Test
-    void theLeadReachesTheOnlySoundReplica() {
-        partition.configure("min.insync.replicas", "3");
-        partition.fill(BATCHES);
-        partition.blockRepairs(1);
-        partition.blockRepairs(2);
-        partition.flip(2, 1);
-        partition.awaitDamage(2);
-        partition.flip(1, 1);
-
-        partition.await("node 3 leads", () -> partition.state().leader() == 3);
-    }
-
-    @Test
     void aFollowerWithoutRoomForItsFlushStepsAside() {
         partition.configure("flush.messages", "1");
         partition.fill(1);

@@ -52,6 +52,7 @@ record Operator(SimulatedCluster cluster) {
     <R> void submit(Command<R> command) {
         activeController().ifPresent(node -> {
             cluster.log().trace("node " + node.id + " gets " + command);
+            cluster.elections().noteFault();
             node.threads().controller().orElseThrow().submit(command, new CommandReply<>() {
                 @Override
                 public void done(R result) {
@@ -156,10 +157,14 @@ record Operator(SimulatedCluster cluster) {
 
     /** Gives a partition these replicas. The first is the preferred leader, and is elected if it is in sync. */
     void reassign(PartitionId id, List<Integer> replicas) {
+        moveTo(id, replicas);
+        elect(ElectLeaders.Kind.PREFERRED, id);
+    }
+
+    void moveTo(PartitionId id, List<Integer> replicas) {
         submit(new AlterPartitionReassignments(
                 List.of(new AlterPartitionReassignments.Target(id.topic(), id.partition(), Optional.of(replicas))),
                 true));
-        elect(ElectLeaders.Kind.PREFERRED, id);
     }
 
     void cancelMove(PartitionId id) {

@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.log.OffsetRange;
 import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
@@ -58,6 +59,22 @@ class OrphanedTransactionTest {
         script.write(script.debits);
         assertThat(script.commit()).isEqualTo(ErrorCode.NONE);
         assertThat(script.committed(script.debits)).containsExactly(2L);
+    }
+
+    @Test
+    void aTransactionStaysOpenWhileALostSegmentMayHaveItsMarker() {
+        begin(2);
+        orphan(script.debits);
+        script.awaitLeader(script.states);
+        script.awaitLeader(script.debits);
+        OffsetRange gap = new OffsetRange(1, 2);
+        script.log(script.debits).health().doubt(List.of(gap));
+
+        script.cluster.run(STATED_MS);
+        assertThat(script.log(script.debits).producers().inTransaction()).hasSize(1);
+
+        script.log(script.debits).health().endDoubt(gap);
+        awaitEnd(script.debits);
     }
 
     @ParameterizedTest

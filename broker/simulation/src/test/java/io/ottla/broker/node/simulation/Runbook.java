@@ -13,18 +13,25 @@ import java.util.stream.LongStream;
 
 /** Waits for a cluster as its operator does, and follows docs/recovery.md#damaged-records where all replicas have a hole. */
 record Runbook(SimulatedCluster cluster) {
-    /** Replicas that are all damaged take turns, with growing pauses. */
+    /** Repairs without a source are tried again with growing pauses. */
     static final int REPAIR_PATIENCE_MS = 600_000;
+
+    /** An operator takes this long to notice a hole. The cluster must do no harm meanwhile. */
+    private static final int NOTICE_MS = 10_000;
 
     /** Fails unless the condition holds in time. The time begins anew after each step of the operator. */
     void await(String what, long patienceMs, BooleanSupplier condition) {
         while (true) {
             cluster.runUntil(what, patienceMs, () -> condition.getAsBoolean() || stuck().isPresent());
-            Optional<CommittedRecords> stuck = stuck();
-            if (stuck.isEmpty()) {
+            if (stuck().isEmpty()) {
                 return;
             }
-            giveUp(stuck.get());
+            long noticedMs = cluster.network().nowMs() + NOTICE_MS;
+            cluster.runUntil(
+                    "the operator notices a hole",
+                    2 * NOTICE_MS,
+                    () -> cluster.network().nowMs() >= noticedMs);
+            stuck().ifPresent(this::giveUp);
         }
     }
 

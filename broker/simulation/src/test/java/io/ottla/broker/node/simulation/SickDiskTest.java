@@ -96,9 +96,6 @@ class SickDiskTest {
     @Test
     void noBrokerLeavesWhileTheDataDisksOfAllHang() {
         found(NODE, ClusterPlan.Trait.SEVERAL_FOLDERS, ClusterPlan.Trait.FLUSHES);
-        // A leader that hangs in a roll sends no record, so its followers would not meet the hang of their own disks.
-        cluster.operator().configure(sick.topic(), "internal.segment.bytes", "1000000");
-        cluster.run(500);
         PartitionRegistration before = cluster.metadata().of(sick);
 
         for (SimulatedProcess node : cluster.running()) {

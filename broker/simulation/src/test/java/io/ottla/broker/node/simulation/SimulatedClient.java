@@ -127,7 +127,7 @@ abstract class SimulatedClient {
         leaves(request);
         Runnable arrival = () -> arrive(broker, connection, request);
         cluster.network().send(address, broker, () -> connection.requests.arrive(request, arrival), () -> {});
-        cluster.network().later(cluster.plan().pace().requestTimeoutMs, () -> {
+        cluster.network().later(requestTimeoutMs(), () -> {
             requests.remove(request);
             if (connection.answers.expects(request)) {
                 close(connection);
@@ -165,6 +165,10 @@ abstract class SimulatedClient {
     /** True if the network drops the client's requests to this broker for their size. */
     private boolean isStuckAt(int broker) {
         return cluster.network().isTooLarge(address, broker, () -> paddingBytes() + 1);
+    }
+
+    int requestTimeoutMs() {
+        return cluster.plan().pace().requestTimeoutMs;
     }
 
     /** The bytes that make the next request larger than usual. */

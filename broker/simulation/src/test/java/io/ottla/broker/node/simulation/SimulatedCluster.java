@@ -26,6 +26,7 @@ final class SimulatedCluster implements AutoCloseable {
     private final ClusterClients clients = new ClusterClients(this);
     private final Operator operator = new Operator(this);
     private final Excuses excuses = new Excuses(this);
+    private final ElectionBound elections = new ElectionBound(this);
     private final BitFlips flips = new BitFlips(this);
 
     /** Holds the store of tiered storage, for all nodes. */
@@ -135,6 +136,10 @@ final class SimulatedCluster implements AutoCloseable {
 
     SimulatedNetwork network() {
         return network;
+    }
+
+    ElectionBound elections() {
+        return elections;
     }
 
     BitFlips flips() {

@@ -112,6 +112,7 @@ final class SimulatedHost {
         }
         if (process.isEmpty() && !isGone) {
             cluster.log().trace("node " + id + " starts");
+            cluster.elections().noteFault();
             vanished.ifPresent(SimulatedProcess::resetConnections);
             vanished = Optional.empty();
             takeBackUnapplied();
@@ -237,6 +238,7 @@ final class SimulatedHost {
 
     private void end(SimulatedProcess running) {
         cluster.log().trace("node " + id + " ends");
+        cluster.elections().noteFault();
         cluster.log().comesFrom(running);
         disk = disk.afterKill();
         running.threads().kill();

@@ -138,7 +138,7 @@ record StoredFiles(SimulatedDisk disk) {
         unchecked(() -> {
             try (StoppedFolder folder =
                     StoppedFolder.lock(disk, log.getParent()).orElseThrow()) {
-                return folder.forgetDamage(name.partition());
+                return folder.forgetDamage(List.of(name.partition()));
             }
         });
     }

@@ -3,10 +3,11 @@ package io.ottla.broker.observe.console.access;
 import io.ottla.controller.access.AccessPolicy;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.AclBook;
+import io.ottla.controller.access.AddressSamples;
 import io.ottla.controller.access.Asker;
-import io.ottla.controller.access.Hosts;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.access.Ruling;
 import io.ottla.controller.image.LetterTopics;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.json.JsonObject;
@@ -45,6 +46,7 @@ final class TopicUsers {
 
     private final AclBook book;
     private final Map<String, Set<String>> hostsByPrincipal = new TreeMap<>();
+    private final AddressSamples samples;
 
     TopicUsers(AccessPolicy policy, Collection<Acl> all, String topic) {
         this.policy = policy;
@@ -64,6 +66,7 @@ final class TopicUsers {
         covering.forEach(acl -> hostsByPrincipal
                 .computeIfAbsent(acl.principal(), unused -> new TreeSet<>())
                 .add(acl.host()));
+        this.samples = new AddressSamples(hostsByPrincipal.get(EVERYONE), this::sharedRulingsAt);
     }
 
     /** {@code User:*} stands for all users without a row. If those have a right, users who lack it have a row too. */
@@ -81,9 +84,7 @@ final class TopicUsers {
     }
 
     private Row rowOf(String principal) {
-        List<String> hosts = Hosts.distinguishable(Stream.of(principal, EVERYONE)
-                .flatMap(each -> hostsByPrincipal.get(each).stream())
-                .toList());
+        List<String> hosts = samples.with(hostsByPrincipal.get(principal)).toList();
         return new Row(
                 principal, reachOf(principal, hosts, Operation.READ), reachOf(principal, hosts, Operation.WRITE));
     }
@@ -92,17 +93,24 @@ final class TopicUsers {
         return LetterTopics.includes(name) ? LetterTopics.sourceOf(name, TopicsImage.EMPTY) : Optional.empty();
     }
 
-    private boolean allows(Asker asker, Operation operation) {
+    private List<Ruling> sharedRulingsAt(String address) {
+        return Stream.of(Operation.READ, Operation.WRITE)
+                .flatMap(operation -> rulings(AccessPolicy.ACLS_ALONE, Asker.at(EVERYONE, address), operation))
+                .toList();
+    }
+
+    /** The operation needs each of these rulings. */
+    private Stream<Ruling> rulings(AccessPolicy rules, Asker asker, Operation operation) {
         Operation onSource = operation == Operation.READ ? Operation.READ : Operation.DESCRIBE;
-        return policy.ruling(book, asker, operation, ResourceKind.TOPIC, topic).isAllowed()
-                && sources.stream()
-                        .allMatch(source -> policy.ruling(book, asker, onSource, ResourceKind.TOPIC, source)
-                                .isAllowed());
+        return Stream.concat(
+                Stream.of(rules.ruling(book, asker, operation, ResourceKind.TOPIC, topic)),
+                sources.stream().map(source -> rules.ruling(book, asker, onSource, ResourceKind.TOPIC, source)));
     }
 
     private Reach reachOf(String principal, List<String> hosts, Operation operation) {
         Set<Boolean> answers = hosts.stream()
-                .map(host -> allows(Asker.at(principal, host), operation))
+                .map(host ->
+                        rulings(policy, Asker.at(principal, host), operation).allMatch(Ruling::isAllowed))
                 .collect(Collectors.toSet());
         if (!answers.contains(true)) {
             return Reach.NONE;

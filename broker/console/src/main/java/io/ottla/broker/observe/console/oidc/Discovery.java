@@ -5,17 +5,20 @@ import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import io.ottla.broker.security.oauth.SharedAttempt;
 import io.ottla.broker.text.LogText;
 import java.net.URI;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
  * Fetches and keeps the provider's discovery document. However many browsers ask, the provider gets one request at a
- * time, and a pause after a failure. Any thread that may wait can use this class.
+ * time, and a pause after a failure. The document's token endpoint and keys are at addresses for this node, and its
+ * pages at addresses for browsers. Any thread that may wait can use this class.
  */
 final class Discovery {
     static final long KEPT_MS = 60 * 60_000L;
     static final long PAUSE_MS = 2_000;
 
-    private final URI issuer;
+    private final URI inner;
+    private final Optional<String> expectedIssuer;
     private final ProviderHttp http;
     private final LongSupplier clockMs;
     private final SharedAttempt attempt = new SharedAttempt();
@@ -29,8 +32,13 @@ final class Discovery {
      */
     private record Outcome(OIDCProviderMetadata document, ProviderException failure, long atMs) {}
 
-    Discovery(URI issuer, ProviderHttp http, LongSupplier clockMs) {
-        this.issuer = issuer;
+    /**
+     * @param inner the provider's address for this node
+     * @param expectedIssuer the issuer of the listener's tokens, which may be the provider's address for browsers
+     */
+    Discovery(URI inner, Optional<String> expectedIssuer, ProviderHttp http, LongSupplier clockMs) {
+        this.inner = inner;
+        this.expectedIssuer = expectedIssuer;
         this.http = http;
         this.clockMs = clockMs;
     }
@@ -71,7 +79,7 @@ final class Discovery {
     }
 
     private OIDCProviderMetadata fetch() throws ProviderException {
-        URI address = URI.create(issuer.toString().replaceFirst("/$", "") + "/.well-known/openid-configuration");
+        URI address = URI.create(folder(inner.toString()) + ".well-known/openid-configuration");
         OIDCProviderMetadata document;
         try {
             document = OIDCProviderMetadata.parse(http.get(address));
@@ -79,28 +87,48 @@ final class Discovery {
             throw ProviderException.unavailable(ProviderHttp.nameOf(address) + " responds with no discovery document ("
                     + LogText.quoted(e.getMessage()) + "); check " + OidcSettings.ISSUER);
         }
-        if (!document.getIssuer().getValue().equals(issuer.toString())) {
-            throw ProviderException.unavailable(ProviderHttp.nameOf(issuer) + " calls itself "
-                    + LogText.quoted(document.getIssuer()) + "; " + OidcSettings.ISSUER
-                    + " must be exactly that name. If that key is not set, correct sasl.oauthbearer.expected.issuer");
+        String name = document.getIssuer().getValue();
+        if (!name.equals(inner.toString()) && !expectedIssuer.equals(Optional.of(name))) {
+            throw ProviderException.unavailable(ProviderHttp.nameOf(inner) + " calls itself " + LogText.quoted(name)
+                    + "; correct sasl.oauthbearer.expected.issuer. If the brokers' tokens have another issuer, "
+                    + OidcSettings.ISSUER + " must be exactly that name");
         }
-        check("authorization_endpoint", document.getAuthorizationEndpointURI());
-        check("token_endpoint", document.getTokenEndpointURI());
-        check("jwks_uri", document.getJWKSetURI());
+        document.setTokenEndpointURI(forThisNode(document.getTokenEndpointURI(), name));
+        document.setJWKSetURI(forThisNode(document.getJWKSetURI(), name));
+        check("authorization_endpoint", document.getAuthorizationEndpointURI(), name);
+        check("token_endpoint", document.getTokenEndpointURI(), inner.toString());
+        check("jwks_uri", document.getJWKSetURI(), inner.toString());
         if (document.getEndSessionEndpointURI() != null) {
-            check("end_session_endpoint", document.getEndSessionEndpointURI());
+            check("end_session_endpoint", document.getEndSessionEndpointURI(), name);
         }
         return document;
     }
 
-    /** The page opens two of these addresses, and the node two others. So none may be a script or a file. */
-    private void check(String field, URI address) throws ProviderException {
+    /** Moves an address below the provider's name to the address at which this node has found the provider. */
+    private URI forThisNode(URI address, String name) {
+        String outer = folder(name);
+        return address != null && address.toString().startsWith(outer)
+                ? URI.create(folder(inner.toString()) + address.toString().substring(outer.length()))
+                : address;
+    }
+
+    private static String folder(String address) {
+        return address.endsWith("/") ? address : address + "/";
+    }
+
+    /**
+     * The page opens two of these addresses, and the node two others. So none may be a script or a file.
+     *
+     * @param configured an address from the settings. Only if it has no TLS, the endpoint needs none
+     */
+    private void check(String field, URI address, String configured) throws ProviderException {
+        String scheme = configured.startsWith("http:") ? "http" : "https";
         boolean isAllowed = address != null
                 && address.getRawAuthority() != null
-                && ("https".equals(address.getScheme()) || issuer.getScheme().equals(address.getScheme()));
+                && ("https".equals(address.getScheme()) || scheme.equals(address.getScheme()));
         if (!isAllowed) {
-            throw ProviderException.unavailable("the " + field + " of " + ProviderHttp.nameOf(issuer) + " is "
-                    + LogText.quoted(address) + ", but must begin with " + issuer.getScheme() + "://");
+            throw ProviderException.unavailable("the " + field + " of " + ProviderHttp.nameOf(inner) + " is "
+                    + LogText.quoted(address) + ", but must begin with " + scheme + "://");
         }
     }
 }

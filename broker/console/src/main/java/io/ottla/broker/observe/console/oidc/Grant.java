@@ -1,10 +1,12 @@
 package io.ottla.broker.observe.console.oidc;
 
 import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.controller.configdef.Secret;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * The tokens of one session. A request in the last quarter of a token's life renews the token in the background. Only a
@@ -76,6 +78,15 @@ public final class Grant {
         return now.tokens().refresh().isSet()
                 ? now.failure() != null && now.failure().isLasting()
                 : isExpired(now);
+    }
+
+    /** Tokens are ASCII, and so take one byte for a character. */
+    public long heapBytes() {
+        Tokens now = tokens();
+        return Stream.of(now.bearer(), now.refresh(), now.id())
+                .filter(Secret::isSet)
+                .mapToLong(token -> token.value().length())
+                .sum();
     }
 
     Tokens tokens() {

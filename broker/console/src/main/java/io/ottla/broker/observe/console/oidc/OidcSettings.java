@@ -9,7 +9,8 @@ import java.util.Map;
 /**
  * The console's account at an OpenID provider.
  *
- * @param issuer the provider's name, below which it publishes its discovery document
+ * @param issuer the address below which this node finds the provider's discovery document. The provider's name is either
+ *     this address, or the issuer that the listener expects
  * @param clientSecret not set for a public client
  * @param scope scopes with blanks between them, among them {@code openid}
  * @param parameters further parameters of the authorization request, such as {@code audience}

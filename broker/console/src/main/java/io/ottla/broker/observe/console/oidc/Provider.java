@@ -1,5 +1,7 @@
 package io.ottla.broker.observe.console.oidc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.jwk.JWKSet;
@@ -13,7 +15,6 @@ import com.nimbusds.jwt.JWTParser;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
 import com.nimbusds.oauth2.sdk.AuthorizationGrant;
-import com.nimbusds.oauth2.sdk.ErrorObject;
 import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.RefreshTokenGrant;
 import com.nimbusds.oauth2.sdk.ResponseType;
@@ -38,14 +39,18 @@ import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import io.ottla.broker.observe.console.oidc.LoginAttempts.Attempt;
 import io.ottla.broker.observe.console.oidc.OidcSettings.TokenKind;
+import io.ottla.broker.security.oauth.JwtRules;
 import io.ottla.broker.text.LogText;
 import io.ottla.controller.configdef.Secret;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 
 /** Speaks OpenID Connect with the provider. Any thread that may wait can use this class. */
 final class Provider {
@@ -61,25 +66,27 @@ final class Provider {
             JWSAlgorithm.ES384,
             JWSAlgorithm.ES512);
 
-    /** The errors of RFC 6749 that messages quote. Any other text of the token endpoint may repeat the client secret. */
-    private static final List<String> KNOWN_ERRORS = List.of(
-            "invalid_request",
-            "invalid_client",
-            "invalid_grant",
-            "invalid_scope",
-            "unauthorized_client",
-            "unsupported_grant_type");
+    private static final String OFFLINE = "offline_access";
+
+    /** Okta's logout, which ends on an error page without an ID token. Its discovery document does not say so. */
+    private static final Pattern DEMANDS_ID_TOKEN = Pattern.compile("/oauth2(/[^/]+)?/v1/logout$");
 
     private final OidcSettings settings;
     private final ClientID client;
     private final ProviderHttp http;
     private final Discovery discovery;
+    private final boolean brokersAcceptIdTokens;
 
-    Provider(OidcSettings settings, ProviderHttp http, LongSupplier clockMs) {
+    Provider(OidcSettings settings, Optional<JwtRules> rules, ProviderHttp http, LongSupplier clockMs) {
         this.settings = settings;
         this.client = new ClientID(settings.clientId());
         this.http = http;
-        this.discovery = new Discovery(settings.issuer(), http, clockMs);
+        this.discovery = new Discovery(settings.issuer(), rules.flatMap(JwtRules::issuer), http, clockMs);
+        // The audience of an ID token is the client's id.
+        this.brokersAcceptIdTokens = settings.token() == TokenKind.ID
+                || rules.map(JwtRules::audiences)
+                        .filter(audiences -> audiences.isEmpty() || audiences.contains(settings.clientId()))
+                        .isPresent();
     }
 
     /** Fetches the discovery document, unless it is known. */
@@ -87,24 +94,44 @@ final class Provider {
         discovery.current();
     }
 
+    /** The issuer of the provider's ID tokens. */
+    String name() throws ProviderException {
+        return discovery.known().getIssuer().getValue();
+    }
+
     /** The provider's page at which the user logs in. */
     URI loginPage(Attempt attempt) throws ProviderException {
+        OIDCProviderMetadata document = discovery.current();
+        Scope scope = scopeFor(document);
         AuthenticationRequest.Builder request = new AuthenticationRequest.Builder(
-                        ResponseType.CODE, Scope.parse(settings.scope()), client, attempt.page())
-                .endpointURI(discovery.current().getAuthorizationEndpointURI())
+                        ResponseType.CODE, scope, client, attempt.page())
+                .endpointURI(document.getAuthorizationEndpointURI())
                 .state(new State(attempt.state()))
                 .nonce(new Nonce(attempt.nonce()))
                 .codeChallenge(new CodeVerifier(attempt.verifier().value()), CodeChallengeMethod.S256);
+        if (!scope.equals(Scope.parse(settings.scope()))) {
+            // Google's form of offline_access. It issues a refresh token only after a consent.
+            request.customParameter("access_type", "offline").customParameter("prompt", "consent");
+        }
         settings.parameters().forEach((name, values) -> request.customParameter(name, values.toArray(String[]::new)));
         return request.build().toURI();
+    }
+
+    /** Leaves {@code offline_access} out if the provider lacks it, since Google and Cognito would refuse the login. */
+    private Scope scopeFor(OIDCProviderMetadata document) {
+        Scope scope = Scope.parse(settings.scope());
+        if (document.getScopes() != null && !document.getScopes().contains(OFFLINE)) {
+            scope.remove(new Scope.Value(OFFLINE));
+        }
+        return scope;
     }
 
     /** Exchanges the code of a callback for tokens, and validates the ID token. */
     Tokens redeem(Attempt attempt, String code) throws ProviderException {
         OIDCProviderMetadata document = discovery.current();
         CodeVerifier verifier = new CodeVerifier(attempt.verifier().value());
-        OIDCTokens issued =
-                ask(document, new AuthorizationCodeGrant(new AuthorizationCode(code), attempt.page(), verifier));
+        var grant = new AuthorizationCodeGrant(new AuthorizationCode(code), attempt.page(), verifier);
+        OIDCTokens issued = tokensIn(document, ask(document, grant, null));
         if (issued.getIDTokenString() == null) {
             throw ProviderException.refused("the OpenID provider has issued no ID token");
         }
@@ -114,8 +141,16 @@ final class Provider {
 
     /** Exchanges the refresh token for new tokens of the same user. */
     Tokens renew(Tokens before) throws ProviderException {
-        RefreshToken refresh = new RefreshToken(before.refresh().value());
-        Tokens next = tokensOf(ask(discovery.known(), new RefreshTokenGrant(refresh)), before.refresh(), before.id());
+        OIDCProviderMetadata document = discovery.known();
+        var grant = new RefreshTokenGrant(new RefreshToken(before.refresh().value()));
+        // Entra ID chooses the token's audience by the scope.
+        HTTPResponse response = ask(document, grant, scopeFor(document));
+        if (TokenErrors.mayBeAboutScope(response)) {
+            // The provider has granted fewer scopes, or takes none here. Without a scope, it renews what it has
+            // granted.
+            response = ask(document, grant, null);
+        }
+        Tokens next = tokensOf(tokensIn(document, response), before.refresh(), before.id());
         if (!next.subject().equals(before.subject())) {
             throw ProviderException.refused("the OpenID provider has renewed a token with another subject");
         }
@@ -123,28 +158,48 @@ final class Provider {
     }
 
     /**
-     * The provider's page at which the user logs out; empty if the provider has none.
+     * The provider's page at which the user logs out; empty if the provider has none, or if it demands an ID token
+     * that the brokers would accept.
      *
      * @param next the page to which the provider then sends the browser; null for none
      */
-    Optional<URI> logoutPage(Tokens tokens, URI next) throws ProviderException {
+    Optional<URI> logoutPage(Tokens tokens, URI next, long nowMs) throws ProviderException {
         URI endpoint = discovery.known().getEndSessionEndpointURI();
         if (endpoint == null) {
             return Optional.empty();
         }
-        // The address stays in the browser's history, so it must not have a token that the brokers accept.
-        JWT hint = settings.token() == TokenKind.ID ? null : parse(tokens.id().value(), "ID");
-        return Optional.of(new LogoutRequest(endpoint, hint, null, client, next, null, null).toURI());
+        boolean hasHint = isHarmless(tokens.id(), nowMs);
+        if (!hasHint && DEMANDS_ID_TOKEN.matcher(endpoint.getPath()).find()) {
+            return Optional.empty();
+        }
+        JWT hint = hasHint ? parse(tokens.id().value(), "ID") : null;
+        URI page = new LogoutRequest(endpoint, hint, null, client, next, null, null).toURI();
+        // Cognito knows the next page only by this name, and other providers ignore it.
+        return Optional.of(
+                next == null ? page : URI.create(page + "&logout_uri=" + URLEncoder.encode(next.toString(), UTF_8)));
     }
 
-    private OIDCTokens ask(OIDCProviderMetadata document, AuthorizationGrant grant) throws ProviderException {
+    /** The logout's address stays in the browser's history, so it must have no token that the brokers accept. */
+    private boolean isHarmless(Secret idToken, long nowMs) throws ProviderException {
+        Instant expiry = claimsOf(idToken.value(), "ID").getExpirationTime().toInstant();
+        return !brokersAcceptIdTokens
+                || expiry.plusSeconds(settings.skewSeconds()).toEpochMilli() <= nowMs;
+    }
+
+    /** @param scope null for none */
+    private HTTPResponse ask(OIDCProviderMetadata document, AuthorizationGrant grant, Scope scope)
+            throws ProviderException {
         URI endpoint = document.getTokenEndpointURI();
         TokenRequest.Builder request = settings.clientSecret().isSet()
                 ? new TokenRequest.Builder(endpoint, authentication(document), grant)
                 : new TokenRequest.Builder(endpoint, client, grant);
-        HTTPResponse response = http.send(request.build().toHTTPRequest());
+        return http.send(request.scope(scope).build().toHTTPRequest());
+    }
+
+    private static OIDCTokens tokensIn(OIDCProviderMetadata document, HTTPResponse response) throws ProviderException {
+        URI endpoint = document.getTokenEndpointURI();
         if (response.getStatusCode() != HTTPResponse.SC_OK) {
-            throw failureOf(endpoint, response);
+            throw TokenErrors.failureOf(endpoint, response);
         }
         try {
             return OIDCTokenResponse.parse(response).getOIDCTokens();
@@ -161,21 +216,6 @@ final class Provider {
         return offered == null || offered.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC)
                 ? new ClientSecretBasic(client, secret)
                 : new ClientSecretPost(client, secret);
-    }
-
-    private static ProviderException failureOf(URI endpoint, HTTPResponse response) {
-        int status = response.getStatusCode();
-        String code = ErrorObject.parse(response).getCode();
-        boolean isKnown = code != null && KNOWN_ERRORS.contains(code);
-        String message =
-                ProviderHttp.nameOf(endpoint) + " responds with status " + status + (isKnown ? ", " + code : "");
-        if (status == HTTPResponse.SC_UNAUTHORIZED || "invalid_client".equals(code)) {
-            return ProviderException.refused(
-                    message + "; check " + OidcSettings.CLIENT_ID + " and " + OidcSettings.CLIENT_SECRET);
-        }
-        return status == HTTPResponse.SC_BAD_REQUEST || isKnown
-                ? ProviderException.refused(message)
-                : ProviderException.unavailable(message);
     }
 
     private void validate(OIDCProviderMetadata document, String idToken, Nonce nonce) throws ProviderException {

@@ -3,6 +3,7 @@ package io.ottla.broker.observe.console.oidc;
 import io.ottla.broker.observe.console.oidc.LoginAttempts.Attempt;
 import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.security.oauth.JwtRules;
 import io.ottla.broker.text.LogText;
 import java.net.URI;
 import java.util.List;
@@ -42,15 +43,18 @@ public final class SingleSignOn {
      */
     public record Begun(URI providerPage, String browserKey) {}
 
-    /** @param clockMs the time of day */
-    public SingleSignOn(OidcSettings settings, LongSupplier clockMs) {
-        this(settings, clockMs, LIMIT_MS);
+    /**
+     * @param rules the listener's rules for tokens; empty if a plug-in checks them
+     * @param clockMs the time of day
+     */
+    public SingleSignOn(OidcSettings settings, Optional<JwtRules> rules, LongSupplier clockMs) {
+        this(settings, rules, clockMs, LIMIT_MS);
     }
 
     /** @param limitMs the time limit for each request to the provider */
-    SingleSignOn(OidcSettings settings, LongSupplier clockMs, int limitMs) {
+    SingleSignOn(OidcSettings settings, Optional<JwtRules> rules, LongSupplier clockMs, int limitMs) {
         this.issuer = settings.issuer();
-        this.provider = new Provider(settings, new ProviderHttp(settings.tls(), limitMs, BACKGROUND), clockMs);
+        this.provider = new Provider(settings, rules, new ProviderHttp(settings.tls(), limitMs, BACKGROUND), clockMs);
         this.attempts = new LoginAttempts(clockMs);
         this.clockMs = clockMs;
     }
@@ -104,13 +108,13 @@ public final class SingleSignOn {
     }
 
     /**
-     * The provider's page at which the user logs out; empty if the provider has none. Does not wait for the provider.
+     * The provider's page at which the user logs out; empty if there is none to use. Does not wait for the provider.
      *
      * @param page the console's page, to which the provider then sends the browser
      */
     public Optional<URI> logoutPage(Grant grant, Optional<URI> page) throws Refusal {
         try {
-            return provider.logoutPage(grant.tokens(), page.orElse(null));
+            return provider.logoutPage(grant.tokens(), page.orElse(null), clockMs.getAsLong());
         } catch (ProviderException e) {
             throw refusalOf(e);
         }
@@ -120,10 +124,10 @@ public final class SingleSignOn {
         return attempts.usedCount();
     }
 
-    private String codeIn(Query callback) throws Refusal {
+    private String codeIn(Query callback) throws Refusal, ProviderException {
         // RFC 9207
-        if (callback.has("iss") && !callback.text("iss").equals(issuer.toString())) {
-            throw Refusal.wrong("the response comes from another OpenID provider than " + issuer);
+        if (callback.has("iss") && !callback.text("iss").equals(provider.name())) {
+            throw Refusal.wrong("the response comes from another OpenID provider than " + provider.name());
         }
         if (callback.has("error")) {
             String reason = (callback.text("error") + " " + callback.text("error_description")).strip();

@@ -3,6 +3,7 @@ package io.ottla.broker.observe.console.session;
 import io.ottla.broker.observe.console.oidc.Grant;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.web.secure.Proof;
+import io.ottla.storage.budget.HeapBytes;
 
 /** What a session keeps of its login. The console needs it for each of its connections to a broker. */
 public sealed interface SessionLogin {
@@ -12,11 +13,19 @@ public sealed interface SessionLogin {
     /** True if the login is known to have ended. Does not wait. */
     boolean hasEnded();
 
+    /** The heap that the password or the tokens take. */
+    long heapBytes();
+
     /** A login by the form. */
     record Password(Proof proof) implements SessionLogin {
         @Override
         public boolean hasEnded() {
             return false;
+        }
+
+        @Override
+        public long heapBytes() {
+            return HeapBytes.of(proof.secret());
         }
     }
 
@@ -30,6 +39,11 @@ public sealed interface SessionLogin {
         @Override
         public boolean hasEnded() {
             return grant.hasEnded();
+        }
+
+        @Override
+        public long heapBytes() {
+            return grant.heapBytes();
         }
     }
 }

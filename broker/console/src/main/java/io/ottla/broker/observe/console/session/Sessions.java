@@ -6,6 +6,8 @@ import io.ottla.controller.image.SecurityImage.ScramCredential;
 import io.ottla.controller.image.SecurityImage.ScramUser;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The open sessions, each with a random token. A session ends by a logout, by idle time, by age, when its user's
@@ -25,6 +28,9 @@ public final class Sessions {
     static final int OF_USER_MAX = 50;
     static final int TOTAL_MAX = 2_000;
 
+    /** For the passwords and tokens of all sessions. */
+    private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;
+
     private static final int TOKEN_BYTES = 32;
     private static final List<Byte> SCRAM_MECHANISMS = List.of((byte) 1, (byte) 2);
 
@@ -32,6 +38,7 @@ public final class Sessions {
     private final Map<String, Kept> byToken = new ConcurrentHashMap<>();
     private final Supplier<SecurityImage> security;
     private final LongSupplier clockMs;
+    private final long bytesMax;
 
     /**
      * A browser's login.
@@ -50,6 +57,11 @@ public final class Sessions {
 
     /** @param security returns the cluster's current users */
     public Sessions(Supplier<SecurityImage> security, LongSupplier clockMs) {
+        this(security, clockMs, BYTES_MAX);
+    }
+
+    Sessions(Supplier<SecurityImage> security, LongSupplier clockMs, long bytesMax) {
+        this.bytesMax = bytesMax;
         this.security = security;
         this.clockMs = clockMs;
     }
@@ -62,7 +74,8 @@ public final class Sessions {
     }
 
     /**
-     * Begins a session. At a limit, it replaces the least recently used session of the same user.
+     * Begins a session. At a limit, it replaces the least recently used session of the same user. When all
+     * sessions take too much memory, the user who takes most loses a session.
      *
      * @throws Refusal when other users have all the sessions
      */
@@ -83,6 +96,21 @@ public final class Sessions {
         earlier.stream()
                 .limit(Math.max(isFull ? 1 : 0, earlier.size() + 1 - OF_USER_MAX))
                 .forEach(kept -> end(kept.session()));
+        while (bytesOf(byToken.values()) > bytesMax) {
+            byToken.values().stream()
+                    .collect(Collectors.groupingBy(kept -> kept.session().user()))
+                    .values()
+                    .stream()
+                    .max(Comparator.comparingLong(Sessions::bytesOf))
+                    .map(ofUser -> Collections.min(ofUser, Comparator.comparingLong(Kept::usedAtMs)))
+                    .ifPresent(kept -> end(kept.session()));
+        }
+    }
+
+    private static long bytesOf(Collection<Kept> sessions) {
+        return sessions.stream()
+                .mapToLong(kept -> kept.session().login().heapBytes())
+                .sum();
     }
 
     /** Returns the session of a token unless it has ended, and notes that it is in use. */

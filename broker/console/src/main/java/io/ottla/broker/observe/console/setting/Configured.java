@@ -5,6 +5,7 @@ import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.controller.configdef.ConfigKey;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.json.JsonObject;
@@ -45,7 +46,7 @@ public record Configured(ConfigResource resource, String title) {
 
     /** The settings that differ from the default, and for a topic also those of its retention. */
     public JsonObject changed(ClusterClient client) throws IOException, Refusal {
-        Map<String, Setting> all = settings(client);
+        Map<String, Setting> all = listed(client);
         var changed = all.values().stream().filter(setting -> !setting.isDefault());
         JsonObject page = new JsonObject().put("settings", changed.toList(), Setting::toJson);
         if (resource.type() != ConfigResource.Type.TOPIC) {
@@ -70,6 +71,21 @@ public record Configured(ConfigResource resource, String title) {
 
     /** All settings, by name. */
     public Map<String, Setting> settings(ClusterClient client) throws IOException, Refusal {
+        Map<String, Setting> settings = listed(client);
+        List<ConfigKey> unset = OttlaConfigKeys.setByUsers(resource.type()).stream()
+                .filter(key -> !settings.containsKey(key.name()))
+                .toList();
+        if (!unset.isEmpty()) {
+            // A broker tells its default for one of Ottla's keys only to a client that names the key.
+            settings.putAll(
+                    described(client, unset.stream().map(ConfigKey::name).toList()));
+            unset.forEach(key -> settings.putIfAbsent(key.name(), Setting.defaultOf(key)));
+        }
+        return settings;
+    }
+
+    /** The settings that a broker lists. Ottla's own keys are among them only where they are set. */
+    private Map<String, Setting> listed(ClusterClient client) throws IOException, Refusal {
         Map<String, Setting> settings = new TreeMap<>();
         if (resource.equals(ConfigResource.CLUSTER_DEFAULT)) {
             // The answer about all brokers has only the keys that are set.
@@ -79,14 +95,18 @@ public record Configured(ConfigResource resource, String title) {
         } else if (resource.type() == ConfigResource.Type.BROKER) {
             Topics.none(client);
         }
-        var answer = Configs.withSynonyms(client, resource);
+        settings.putAll(described(client, null));
+        return settings;
+    }
+
+    /** @param keys null for all */
+    private Map<String, Setting> described(ClusterClient client, List<String> keys) throws IOException, Refusal {
+        var answer = Configs.withSynonyms(client, List.of(resource), keys).getFirst();
         if (!answer.isOk()) {
             throw Refusal.of(404, title, Reply.of(answer.error().code(), null));
         }
+        Map<String, Setting> settings = new TreeMap<>();
         answer.value().entries().forEach(config -> settings.put(config.name(), Setting.of(config)));
-        // The answer has Ottla's own keys only where they are set.
-        OttlaConfigKeys.setByUsers(resource.type())
-                .forEach(key -> settings.putIfAbsent(key.name(), Setting.defaultOf(key)));
         return settings;
     }
 }

@@ -28,6 +28,22 @@ class SessionsTest {
     }
 
     @Test
+    void theUserWithTheLargestTokensLosesSessionsWhenMemoryIsShort() throws Refusal {
+        Sessions few = new Sessions(() -> SecurityImage.EMPTY, () -> nowMs++, 100_000);
+        Session modest = few.prepare("ann", new SessionLogin.Password(new Proof.Token("small")));
+        few.begin(modest);
+        Session latest = modest;
+        for (int login = 0; login < 10; login++) {
+            latest = few.prepare("bob", new SessionLogin.Password(new Proof.Token("t".repeat(20_000))));
+            few.begin(latest);
+        }
+
+        assertThat(few.size()).isEqualTo(3);
+        assertThat(few.use(modest.token())).isPresent();
+        assertThat(few.use(latest.token())).isPresent();
+    }
+
+    @Test
     void anIdleSessionEndsAndIsDroppedWithoutARequest() throws Refusal {
         String used = begin("ann");
         String idle = begin("ann");

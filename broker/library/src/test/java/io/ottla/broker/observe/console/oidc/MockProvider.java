@@ -28,7 +28,7 @@ import javax.net.ssl.SSLContext;
  * For tests: an OpenID provider on the loopback address, whose tokens a test can spoil. It checks the client secret, the
  * redirect URI and PKCE. But it redeems a code any number of times, so only the console can stop a replay.
  */
-public final class MockProvider implements AutoCloseable {
+public final class MockProvider implements LoginPage, AutoCloseable {
     public static final String CLIENT = "console";
     public static final String SECRET = "hunter2-of-console";
 
@@ -46,6 +46,9 @@ public final class MockProvider implements AutoCloseable {
     volatile boolean isDown;
     volatile boolean hasPublicClient;
     volatile boolean refusesRenewals;
+
+    /** The fields of the error with which the provider answers a renewal that names a scope; null for none. */
+    volatile String errorForScope;
 
     /** Makes a token of the right claims. */
     @FunctionalInterface
@@ -81,6 +84,7 @@ public final class MockProvider implements AutoCloseable {
         isDown = false;
         hasPublicClient = false;
         refusesRenewals = false;
+        errorForScope = null;
     }
 
     public String issuer() {
@@ -108,8 +112,8 @@ public final class MockProvider implements AutoCloseable {
                 .set("ottla.console.oidc.client.secret", SECRET);
     }
 
-    /** Logs a user in at the provider's page, and returns the query of the callback. */
-    String logIn(URI providerPage, String user) throws Refusal {
+    @Override
+    public String logIn(URI providerPage, String user) throws Refusal {
         Query request = Query.parse(providerPage.getRawQuery());
         String code = UUID.randomUUID().toString();
         byCode.put(code, new Login(user, request));
@@ -178,6 +182,10 @@ public final class MockProvider implements AutoCloseable {
                 : (wantsPost ? SECRET : basic).equals(given);
         if (!isClient) {
             respond(exchange, 401, json("{'error':'invalid_client','error_description':'" + given + "'}"));
+            return;
+        }
+        if (errorForScope != null && form.has("scope")) {
+            respond(exchange, 400, json("{" + errorForScope + "}"));
             return;
         }
         String code = form.text(form.has("code") ? "code" : "refresh_token");

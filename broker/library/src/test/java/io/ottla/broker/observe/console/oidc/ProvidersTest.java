@@ -7,6 +7,7 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.net.tls.TestStores;
 import io.ottla.broker.observe.console.request.Query;
+import io.ottla.testkit.FreePorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -43,8 +44,10 @@ class ProvidersTest {
         provider.close();
     }
 
-    private SingleSignOn signOn(Settings.Builder settings) {
-        return new SingleSignOn(settings.build().consoleSignOn().orElseThrow(), () -> nowMs);
+    private SingleSignOn signOn(Settings.Builder builder) {
+        Settings settings = builder.build();
+        return new SingleSignOn(
+                settings.consoleSignOn().orElseThrow(), settings.consoleSource().tokenRules(), () -> nowMs);
     }
 
     private Grant logIn(SingleSignOn signOn) throws Exception {
@@ -87,7 +90,8 @@ class ProvidersTest {
             Settings settings = provider.broker()
                     .set("ottla.console.oidc.issuer", "http://127.0.0.1:" + silent.getLocalPort())
                     .build();
-            SingleSignOn signOn = new SingleSignOn(settings.consoleSignOn().orElseThrow(), () -> nowMs, 100);
+            SingleSignOn signOn =
+                    new SingleSignOn(settings.consoleSignOn().orElseThrow(), Optional.empty(), () -> nowMs, 100);
 
             assertThatThrownBy(() -> logIn(signOn)).hasMessageContaining("no response within 100 ms");
         }
@@ -158,6 +162,80 @@ class ProvidersTest {
         assertThat(signOn.logoutPage(grant, Optional.of(PAGE)).orElseThrow().toString())
                 .contains("client_id=console")
                 .doesNotContain("id_token_hint");
+    }
+
+    @Test
+    void anIdTokenThatTheBrokersAcceptStaysOutOfTheBrowserUntilItHasExpired() throws Exception {
+        SingleSignOn signOn = signOn(provider.broker().set("sasl.oauthbearer.expected.audience", "kafka,console"));
+        Grant grant = logIn(signOn);
+
+        assertThat(signOn.logoutPage(grant, Optional.of(PAGE)).orElseThrow().getQuery())
+                .doesNotContain("id_token_hint");
+
+        nowMs = grant.tokens().expiresMs() + 60_000;
+
+        assertThat(signOn.logoutPage(grant, Optional.of(PAGE)).orElseThrow().getQuery())
+                .contains("id_token_hint");
+    }
+
+    @Test
+    void aLogoutThatDemandsAnIdTokenIsLeftOutWhileTheBrokersAcceptIt() throws Exception {
+        provider.discovery = document -> document.replace("/logout", "/oauth2/v1/logout");
+        SingleSignOn signOn = signOn(provider.broker().set("ottla.console.oidc.token", "id"));
+        Grant grant = logIn(signOn);
+
+        assertThat(signOn.logoutPage(grant, Optional.of(PAGE))).isEmpty();
+
+        nowMs = grant.tokens().expiresMs() + 60_000;
+
+        assertThat(signOn.logoutPage(grant, Optional.of(PAGE)).orElseThrow().getQuery())
+                .contains("id_token_hint");
+    }
+
+    @Test
+    void aProviderAtAnInnerAddressIsAskedThereAndShownToBrowsersAtItsOuterOne() throws Exception {
+        String outer = "http://127.0.0.1:" + FreePorts.pick() + "/outer";
+        provider.discovery = document -> document.replace(provider.issuer(), outer);
+        provider.idTokens = claims -> provider.sign(MockProvider.with(claims, "iss", outer));
+        SingleSignOn signOn = signOn(provider.broker()
+                .set("sasl.oauthbearer.expected.issuer", outer)
+                .set("ottla.console.oidc.issuer", provider.issuer()));
+
+        SingleSignOn.Begun begun = signOn.begin(PAGE, List.of());
+        Query callback = Query.parse(provider.logIn(begun.providerPage(), "ann") + "&iss=" + outer);
+        Grant grant = signOn.finish(PAGE, callback, List.of(begun.browserKey()), (before, next) -> {});
+        String first = grant.token();
+        nowMs = grant.tokens().expiresMs();
+
+        assertThat(grant.token()).isNotEqualTo(first);
+        assertThat(begun.providerPage()).asString().startsWith(outer + "/auth?");
+        assertThat(signOn.logoutPage(grant, Optional.of(PAGE)).orElseThrow())
+                .asString()
+                .startsWith(outer + "/logout?");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"invalid_scope", "invalid_request"})
+    void aRenewalWhoseScopeIsRefusedIsSentWithoutIt(String error) throws Exception {
+        Grant grant = logIn(signOn(provider.broker().set("ottla.console.oidc.scope", "profile")));
+        String first = grant.token();
+        provider.errorForScope = "'error':'" + error + "'";
+        nowMs = grant.tokens().expiresMs();
+
+        assertThat(grant.token()).isNotEqualTo(first);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"temporarily_unavailable", "server_error"})
+    void aPassingErrorWithStatus400EndsNoSession(String error) throws Exception {
+        Grant grant = logIn(signOn(provider.broker()));
+        provider.errorForScope = "'error':'" + error + "','error_description':'AADSTS90033: hunter2'";
+        nowMs = grant.tokens().expiresMs();
+
+        assertThatThrownBy(grant::token)
+                .hasMessageContaining(error + ", AADSTS90033")
+                .hasMessageNotContaining("hunter2");
+        assertThat(grant.hasEnded()).isFalse();
     }
 
     @Test

@@ -18,10 +18,10 @@ public final class SignOnBrowser {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private final String page;
-    private final MockProvider provider;
+    private final LoginPage provider;
     private final Map<String, String> cookies = new TreeMap<>();
 
-    public SignOnBrowser(Ottla broker, MockProvider provider) {
+    public SignOnBrowser(Ottla broker, LoginPage provider) {
         this.page = "http://" + broker.consoleEndpoint().orElseThrow() + "/";
         this.provider = provider;
     }

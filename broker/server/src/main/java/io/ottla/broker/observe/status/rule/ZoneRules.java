@@ -88,15 +88,16 @@ final class ZoneRules {
                         .remedy("Add its range to " + RackRanges.KEY
                                 + ". Behind a proxy or NAT, set client.rack in the consumers.");
             case OLD_CLIENT ->
-                finding.because(example + "Their clients are too old to read from followers safely.")
+                finding.because(example + "Their clients are not known to leave a follower that fails.")
                         .remedy(
-                                "Update their libraries, or let them use a newer protocol. The manual lists the clients.");
+                                "Update their libraries to Java's 3.4 or librdkafka 2.6.1, or later. Other libraries need"
+                                        + " client.rack, and replica.selector.class in the brokers. The manual lists their risks.");
             case NOT_REDIRECTED ->
                 finding.because(example
                                 + "Their zones lack an in-sync replica, or they ignore or cannot reach that replica.")
                         .remedy(
                                 "Give their topics a replica in each zone, by 'ottla balance --replicas'. Let them reach"
-                                        + " all brokers. If a library ignores redirects, update it, and set its client.rack.");
+                                        + " all brokers.");
         };
     }
 

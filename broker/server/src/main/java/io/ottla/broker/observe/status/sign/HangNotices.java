@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 
@@ -24,6 +25,8 @@ import java.util.function.LongSupplier;
  * <pre>
  *   │ broker id: int32 │ detail: UTF-8, until the end │
  * </pre>
+ *
+ * <p>The receiver then probes its own disks. Its responses have an empty tagged field until the disks have responded.
  */
 public final class HangNotices {
     private static final int TAG = PrivateTags.HANG_NOTICE;
@@ -32,11 +35,13 @@ public final class HangNotices {
     private static final int DETAIL_BYTES_MAX = 8_192;
 
     private final LongSupplier steadyMs;
+    private final BooleanSupplier ownDisksRespond;
     private final Map<Integer, Notice> notices = new ConcurrentSkipListMap<>();
 
     private record Notice(Sign sign, long heardMs) {}
 
-    public HangNotices(LongSupplier steadyMs) {
+    public HangNotices(LongSupplier steadyMs, BooleanSupplier ownDisksRespond) {
+        this.ownDisksRespond = ownDisksRespond;
         this.steadyMs = steadyMs;
     }
 
@@ -59,8 +64,13 @@ public final class HangNotices {
         return ofRequest.stream().anyMatch(field -> field.tag() == TAG);
     }
 
-    /** Keeps the notice in a request, unless it has an impossible length or an unknown broker. */
-    public void take(List<RawTaggedField> ofRequest, IntPredicate isRegistered) {
+    /** True if the sender of this response to a notice cannot tell yet that its own disks work. */
+    public static boolean isInDoubt(DescribeClusterResponse response) {
+        return response.unknownTaggedFields().stream().anyMatch(field -> field.tag() == PrivateTags.DISKS_IN_DOUBT);
+    }
+
+    /** Keeps the notice in a request, unless it has an impossible length or an unknown broker. Returns the response's fields. */
+    public List<RawTaggedField> take(List<RawTaggedField> ofRequest, IntPredicate isRegistered) {
         for (RawTaggedField field : ofRequest) {
             int textBytes = field.data().length - Integer.BYTES;
             if (field.tag() == TAG && textBytes >= 0 && textBytes <= DETAIL_BYTES_MAX) {
@@ -71,6 +81,9 @@ public final class HangNotices {
                 }
             }
         }
+        return ownDisksRespond.getAsBoolean()
+                ? List.of()
+                : List.of(new RawTaggedField(PrivateTags.DISKS_IN_DOUBT, new byte[0]));
     }
 
     /** The signs of the brokers that still repeat their notices. */

@@ -2,11 +2,13 @@ package io.ottla.broker.observe.web.secure;
 
 import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.peer.client.Visitor;
+import io.ottla.storage.budget.HeapBytes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.Comparator;
@@ -40,6 +42,10 @@ public final class Users<T> {
     /** One name may have this many proofs, or a tenth of all. A script may fetch a new token for each request. */
     static final int PROOFS_OF_NAME_MIN = 5;
 
+    /** For all proofs with their groups. Beyond it, the largest are forgotten, and so are checked at each request. */
+    private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;
+
+    private static final int USER_BYTES = 1 << 10;
     private static final int SECRET_BYTES = 32;
     private static final String HASH = "HmacSHA256";
 
@@ -47,6 +53,7 @@ public final class Users<T> {
     private final Keeper<T> keeper;
     private final LongSupplier clockMs;
     private final int usersMax;
+    private final long bytesMax;
     private final SecretKeySpec secret;
 
     /** By the hash of the proof, so that a comparison tells nothing about a password. */
@@ -64,9 +71,9 @@ public final class Users<T> {
     }
 
     /** @param stored the result of {@link ListenerLogins#storedFor} before the last check */
-    private record User<T>(Visitor visitor, T value, List<?> stored, long checkedAtMs, long usedAtMs) {
+    private record User<T>(Visitor visitor, T value, List<?> stored, long checkedAtMs, long usedAtMs, long heapBytes) {
         User<T> usedAt(long nowMs) {
-            return new User<>(visitor, value, stored, checkedAtMs, nowMs);
+            return new User<>(visitor, value, stored, checkedAtMs, nowMs, heapBytes);
         }
 
         /** The last check seems to be in the future if the clock was set back. */
@@ -85,7 +92,12 @@ public final class Users<T> {
      *     Users who log in at the same moment may exceed the number until the next login
      */
     public Users(ListenerLogins logins, Keeper<T> keeper, LongSupplier clockMs, int usersMax) {
+        this(logins, keeper, clockMs, usersMax, BYTES_MAX);
+    }
+
+    Users(ListenerLogins logins, Keeper<T> keeper, LongSupplier clockMs, int usersMax, long bytesMax) {
         this.usersMax = usersMax;
+        this.bytesMax = bytesMax;
         this.logins = logins;
         this.keeper = keeper;
         this.clockMs = clockMs;
@@ -135,21 +147,40 @@ public final class Users<T> {
         if (!known.containsKey(key)) {
             makeRoom(visitor.name(), nowMs);
         }
+        long bytes = USER_BYTES
+                + HeapBytes.of(proof.secret())
+                + visitor.principal().groups().heapBytes();
         // Several requests may have logged in at the same time. They share what the first one has made.
-        return known.compute(
-                        key, (unused, present) -> keep(present == null ? replaced : present, visitor, stored, nowMs))
+        T value = known.compute(
+                        key,
+                        (unused, present) -> keep(present == null ? replaced : present, visitor, stored, nowMs, bytes))
                 .value();
+        forgetLargest();
+        return value;
+    }
+
+    private void forgetLargest() {
+        long excess = known.values().stream().mapToLong(User::heapBytes).sum() - bytesMax;
+        if (excess > 0) {
+            List<Map.Entry<String, User<T>>> bySize = new ArrayList<>(known.entrySet());
+            bySize.sort(Comparator.comparingLong(entry -> entry.getValue().heapBytes()));
+            while (excess > 0 && !bySize.isEmpty()) {
+                Map.Entry<String, User<T>> largest = bySize.removeLast();
+                known.remove(largest.getKey());
+                excess -= largest.getValue().heapBytes();
+            }
+        }
     }
 
     /** @param before null for a new user */
-    private User<T> keep(User<T> before, Visitor visitor, List<?> stored, long checkedAtMs) {
+    private User<T> keep(User<T> before, Visitor visitor, List<?> stored, long checkedAtMs, long bytes) {
         if (before == null
                 || keeper.isRefused(before.value())
                 || !before.visitor().principal().hasSameRightsAs(visitor.principal())) {
-            return new User<>(visitor, keeper.create(visitor), stored, checkedAtMs, checkedAtMs);
+            return new User<>(visitor, keeper.create(visitor), stored, checkedAtMs, checkedAtMs, bytes);
         }
         before.visitor().renew(visitor);
-        return new User<>(before.visitor(), before.value(), stored, checkedAtMs, checkedAtMs);
+        return new User<>(before.visitor(), before.value(), stored, checkedAtMs, checkedAtMs, bytes);
     }
 
     /** Returns the user if the listener has accepted this proof before. Checks nothing, not even a token's expiry. */

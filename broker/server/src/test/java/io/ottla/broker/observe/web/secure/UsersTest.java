@@ -85,6 +85,22 @@ class UsersTest {
         }
     }
 
+    @Test
+    void largeProofsAreForgottenFirstWhenMemoryIsShort() throws Exception {
+        Users<Visitor> few = new Users<>(new Table(), visitor -> visitor, () -> nowMs, USERS_MAX, 100_000);
+        few.find(password("alice", "old"), FROM);
+        List<Proof> large = new ArrayList<>();
+        for (int user = 0; user < 10; user++) {
+            large.add(token("user-" + user, "g".repeat(10_000), 60_000));
+            few.find(large.getLast(), FROM);
+        }
+
+        assertThat(large)
+                .filteredOn(proof -> few.visitorIfKnown(proof).isPresent())
+                .hasSize(2);
+        assertThat(few.visitorIfKnown(password("alice", "old"))).isPresent();
+    }
+
     private static Proof password(String user, String password) {
         return new Proof.Password(new Credentials(user, password));
     }
