@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica was moved away and back while its log directory was offline, so the next start finds two logs. */
-class ReturningReplicaTest {
+class TwoLogsOfOneReplicaTest {
     private static final int SELF = SimulatedBroker.NODE_ID;
     private static final int OTHER = 2;
 
