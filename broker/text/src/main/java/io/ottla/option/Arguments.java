@@ -1,8 +1,12 @@
 package io.ottla.option;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
@@ -53,6 +57,59 @@ public record Arguments(ParseResult parsed) {
         List<String> names = all(option).stream().map(String::strip).toList();
         require(!has(option) || (!names.isEmpty() && !names.contains("")), option + " needs a name");
         return names;
+    }
+
+    /**
+     * Returns the option's value, and refuses a value that does not match the regular expression.
+     *
+     * @param expected describes the valid values, such as "a whole number"
+     */
+    public Optional<String> matching(Option<String> option, String regex, String expected) {
+        Optional<String> value = value(option);
+        if (value.isPresent() && !value.get().matches(regex)) {
+            throw new WrongUseException(option + " takes " + expected + ", and not '" + value.get() + "'");
+        }
+        return value;
+    }
+
+    /** Returns the option's value as a whole number from 0 on. */
+    public OptionalLong count(Option<String> option) {
+        return matching(option, "\\d{1,18}", "a whole number").stream()
+                .mapToLong(Long::parseLong)
+                .findAny();
+    }
+
+    /** Returns the arguments that {@link Usage#parseKnown} has left, in their order. */
+    public List<String> unmatched() {
+        List<String> unmatched = new ArrayList<>();
+        for (Option<String> option : Usage.NAMES_OF_KAFKA) {
+            typed(option).forEach(name -> unmatched.addAll(List.of(option.toString(), name)));
+        }
+        unmatched.addAll(parsed.unmatched());
+        return unmatched;
+    }
+
+    /** Like {@link #unmatched}, but without the "--" that ends the options. */
+    public List<String> operands() {
+        List<String> operands = new ArrayList<>(unmatched());
+        operands.remove("--");
+        return operands;
+    }
+
+    /** Returns the long names of the options that the command's help lists. */
+    public List<String> knownOptions() {
+        return parsed.commandSpec().options().stream()
+                .filter(option -> !option.hidden())
+                .map(OptionSpec::longestName)
+                .toList();
+    }
+
+    /** Fails if more than one of these options is given. */
+    public void refuseTogether(Option<?>... options) {
+        List<Option<?>> given = Stream.of(options).filter(this::has).toList();
+        if (given.size() > 1) {
+            throw new WrongUseException(given.get(0) + " does not go with " + given.get(1) + "; leave out one");
+        }
     }
 
     /** Throws a {@link #wrongUse} unless the condition is met. */

@@ -8,15 +8,28 @@ import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.ParserSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 
 /** A command's help and options, or its steps. Picocli keeps the parsed values here, so a usage serves one run. */
 public final class Usage {
+    /** Options of Kafka's tools whose values are names. A name may look like an option, as in {@code --topic --raw}. */
+    static final List<Option<String>> NAMES_OF_KAFKA = List.of(
+            Option.text("--topic", "NAME", "").hidden(),
+            Option.text("--group", "NAME", "").hidden());
+
+    /** No argument has this character, so picocli leaves "--" among the unmatched arguments. */
+    private static final String NO_DELIMITER = "\0";
+
+    private static final int HELP_COLUMNS = 120;
+    private static final int NAME_COLUMNS = 32;
+
     private final CommandSpec spec = CommandSpec.create();
     private final Map<String, Usage> steps = new LinkedHashMap<>();
     private IHelpSectionRenderer sections = help -> "";
@@ -98,6 +111,52 @@ public final class Usage {
     /** Parses the arguments after the command's name. */
     public Arguments parse(String... arguments) {
         return new Arguments(new CommandLine(spec).parseArgs(arguments));
+    }
+
+    /**
+     * Parses only this usage's options, and leaves all other arguments {@linkplain Arguments#unmatched unmatched}, such
+     * as those for one of Kafka's tools. A value may look like an option, but must not be empty. If an option is given
+     * twice, its last value counts.
+     *
+     * @throws WrongUseException if a value is missing or wrong
+     */
+    public Arguments parseKnown(List<String> arguments) {
+        with(NAMES_OF_KAFKA)
+                .parser(parser -> parser.unmatchedArgumentsAllowed(true)
+                        .overwrittenOptionsAllowed(true)
+                        .allowOptionsAsOptionParameters(true)
+                        .posixClusteredShortOptionsAllowed(false)
+                        .expandAtFiles(false)
+                        .endOfOptionsDelimiter(NO_DELIMITER));
+        try {
+            Arguments known = parse(arguments.toArray(String[]::new));
+            for (OptionSpec option : known.parsed().matchedOptionsSet()) {
+                if (!option.hidden()
+                        && option.arity().min() > 0
+                        && option.originalStringValues().contains("")) {
+                    throw needsValue(option);
+                }
+            }
+            return known;
+        } catch (MissingParameterException wrong) {
+            throw needsValue((OptionSpec) wrong.getMissing().getFirst());
+        } catch (ParameterException wrong) {
+            throw new WrongUseException(wrong.getMessage());
+        }
+    }
+
+    private static WrongUseException needsValue(OptionSpec option) {
+        return new WrongUseException(option.longestName() + " needs a value");
+    }
+
+    /** Returns the help of a usage that is not parsed yet. It begins with the synopsis, such as "Usage: ottla read TOPIC". */
+    public String help(String synopsis) {
+        layout(help -> help.synopsisHeading("")
+                .customSynopsis(synopsis)
+                .descriptionHeading("%n")
+                .width(HELP_COLUMNS)
+                .longOptionsMaxWidth(NAME_COLUMNS));
+        return new CommandLine(spec).setSeparator(" ").getUsageMessage(CommandLine.Help.Ansi.OFF);
     }
 
     private static OptionSpec.Builder named(Option<?> option) {

@@ -3,7 +3,6 @@ package io.ottla.tools;
 import io.ottla.option.Option;
 import io.ottla.option.Usage;
 import io.ottla.tools.command.AddedOptions;
-import io.ottla.tools.command.Options;
 import java.util.List;
 
 /** The options that Ottla adds to one of Kafka's tools. The first of them chooses a main class of our own. */
@@ -11,8 +10,11 @@ enum Addition {
     DECODE(
             "org.apache.kafka.tools.consumer.ConsoleConsumer",
             "io.ottla.tools.decode.DecodingConsumer",
-            AddedOptions.DECODE),
-    ENCODE("org.apache.kafka.tools.ConsoleProducer", "io.ottla.tools.encode.EncodingProducer", AddedOptions.ENCODE);
+            AddedOptions.FOR_DECODING),
+    ENCODE(
+            "org.apache.kafka.tools.ConsoleProducer",
+            "io.ottla.tools.encode.EncodingProducer",
+            AddedOptions.FOR_ENCODING);
 
     /** Set if the user has called a link with the name of Kafka's script, whose output stays as it is in Kafka. */
     static final String BY_LINK = "ottla.tool.link";
@@ -45,14 +47,8 @@ enum Addition {
     private String choose(ToolArguments arguments) {
         if (arguments.has("--help") && !Boolean.getBoolean(BY_LINK)) {
             // Kafka's tool prints its help there, too.
-            System.err.println(Options.help(
-                                    new Usage()
-                                            .section(
-                                                    "Ottla adds these options to those of Kafka's tool below:",
-                                                    options),
-                                    "")
-                            .strip()
-                    + "\n");
+            Usage added = new Usage().section("Ottla adds these options to those of Kafka's tool below:", options);
+            System.err.println(added.help("").strip() + "\n");
         }
         if (arguments.has(options.getFirst().toString())) {
             return own;

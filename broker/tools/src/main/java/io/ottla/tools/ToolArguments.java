@@ -1,7 +1,7 @@
 package io.ottla.tools;
 
+import io.ottla.option.WrongUseException;
 import io.ottla.tools.command.ClientSettings;
-import io.ottla.tools.command.WrongUseException;
 import java.io.File;
 import java.util.HashMap;
 import java.util.List;

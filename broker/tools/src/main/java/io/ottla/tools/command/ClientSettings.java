@@ -4,8 +4,10 @@ import static io.ottla.option.Option.flag;
 import static io.ottla.option.Option.text;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.ottla.option.Arguments;
 import io.ottla.option.Option;
 import io.ottla.option.Usage;
+import io.ottla.option.WrongUseException;
 import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -22,18 +24,22 @@ import org.apache.kafka.common.utils.Utils;
 
 /** The settings of Kafka's client for a command, from {@code --command-config} and {@code --bootstrap-server}. */
 public final class ClientSettings {
-    public static final String SERVERS = "--bootstrap-server";
-    public static final String FILE = "--command-config";
+    public static final Option<String> SERVERS = text(
+            "--bootstrap-server",
+            "HOST:PORT",
+            "Brokers of the cluster. By default, those of the profile, or localhost:9092.");
+    public static final Option<String> FILE =
+            text("--command-config", "FILE", "A client's settings for TLS and the login, as for Kafka's tools.");
+    public static final Option<String> PROFILE =
+            text("--profile", "NAME", "Takes the address and the login from this profile.");
+    public static final Option<String> REGISTRY = text(
+            "--schema-registry",
+            "URL",
+            "The schema registry. By default, it is schema.registry.url in the settings, or else port 8081 of the bootstrap servers.");
+    public static final Option<Boolean> HELP =
+            flag("--help", "Prints this help.").orShort("-h");
 
-    private static final List<Option<?>> OPTIONS = List.of(
-            text(SERVERS, "HOST:PORT", "Brokers of the cluster. By default, those of the profile, or localhost:9092."),
-            text(FILE, "FILE", "A client's settings for TLS and the login, as for Kafka's tools."),
-            text("--profile", "NAME", "Takes the address and the login from this profile."),
-            text(
-                    "--schema-registry",
-                    "URL",
-                    "The schema registry. By default, it is schema.registry.url in the settings, or else port 8081 of the bootstrap servers."),
-            flag("--help", "Prints this help.").orShort("-h"));
+    private static final List<Option<?>> OPTIONS = List.of(SERVERS, FILE, PROFILE, REGISTRY, HELP);
 
     private static final String SERVERS_KEY = "bootstrap.servers";
     private static final String TOKEN_URL_KEY = "sasl.oauthbearer.token.endpoint.url";
@@ -48,7 +54,7 @@ public final class ClientSettings {
                 .exitCodes("0 success, 1 refused or failed, 2 wrong option or setting");
     }
 
-    public static Map<String, Object> of(Options options) {
+    public static Map<String, Object> of(Arguments options) {
         Map<String, Object> settings = inFile(options);
         if (settings.containsKey("sasl.username")
                 && !settings.containsKey("sasl.jaas.config")
@@ -67,11 +73,11 @@ public final class ClientSettings {
     }
 
     /**
-     * Returns the settings of {@value #FILE}, and lets Kafka's client fetch its token from the URL in these settings.
+     * Returns the settings of {@link #FILE}, and lets Kafka's client fetch its token from the URL in these settings.
      * Kafka's client refuses each URL that {@value #ALLOWED_URLS} does not list, while Ottla's other commands follow
      * that system property only if the user has set it.
      */
-    public static Map<String, Object> inFile(Options options) {
+    public static Map<String, Object> inFile(Arguments options) {
         Map<String, Object> settings =
                 options.value(FILE).map(ClientSettings::read).orElseGet(HashMap::new);
         if (settings.get(TOKEN_URL_KEY) instanceof String url && System.getProperty(ALLOWED_URLS) == null) {

@@ -1,5 +1,6 @@
 package io.ottla.tools.command;
 
+import io.ottla.option.WrongUseException;
 import io.ottla.schemas.format.Format;
 import java.util.List;
 import java.util.ServiceLoader;

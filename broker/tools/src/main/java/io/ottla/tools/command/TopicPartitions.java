@@ -1,5 +1,6 @@
 package io.ottla.tools.command;
 
+import io.ottla.option.WrongUseException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.internals.Topic;

@@ -1,10 +1,11 @@
 package io.ottla.tools.decode;
 
+import io.ottla.option.Arguments;
 import io.ottla.option.Option;
 import io.ottla.option.Usage;
+import io.ottla.option.WrongUseException;
 import io.ottla.tools.command.AddedOptions;
-import io.ottla.tools.command.Options;
-import io.ottla.tools.command.WrongUseException;
+import io.ottla.tools.command.ClientSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,16 +17,16 @@ import java.util.Optional;
  * @param ofKafka the arguments for Kafka's tool, which name the formatter
  */
 record DecodeOptions(Optional<String> registry, List<String> ofKafka) {
-    private static final String REGISTRY = "--schema-registry";
+    private static final Option<String> FORMATTER = Option.text("--formatter", "CLASS", "");
 
     static DecodeOptions of(List<String> arguments) {
-        Options own = new Options(
-                new Usage().with(AddedOptions.DECODE).with(Option.text("--formatter", "CLASS", "")), arguments);
-        if (own.has("--formatter")) {
+        Arguments own =
+                new Usage().with(AddedOptions.FOR_DECODING).with(FORMATTER).parseKnown(arguments);
+        if (own.has(FORMATTER)) {
             throw new WrongUseException("--decode is a formatter itself; leave out --formatter");
         }
         List<String> ofKafka = new ArrayList<>(List.of("--formatter", JsonLines.class.getName()));
-        ofKafka.addAll(own.others());
-        return new DecodeOptions(own.value(REGISTRY), ofKafka);
+        ofKafka.addAll(own.unmatched());
+        return new DecodeOptions(own.value(ClientSettings.REGISTRY), ofKafka);
     }
 }

@@ -2,9 +2,9 @@ package io.ottla.tools.decode;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ottla.option.WrongUseException;
 import io.ottla.schemas.format.UndecodableException;
 import io.ottla.schemas.payload.Framed;
-import io.ottla.tools.command.WrongUseException;
 import io.ottla.tools.registry.Part;
 import io.ottla.tools.registry.RegistryException;
 import io.ottla.tools.registry.RemoteSchemas;

@@ -1,7 +1,8 @@
 package io.ottla.tools.encode;
 
+import io.ottla.option.Arguments;
+import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.FailedException;
-import io.ottla.tools.command.Options;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -13,8 +14,8 @@ public final class Doubts {
     private final Consumer<String> warnings;
     private final Set<Object> told = new HashSet<>();
 
-    public Doubts(Options options, Consumer<String> warnings) {
-        this.isForced = options.has("--force");
+    public Doubts(Arguments options, Consumer<String> warnings) {
+        this.isForced = options.has(AddedOptions.FORCE);
         this.warnings = warnings;
     }
 

@@ -1,12 +1,13 @@
 package io.ottla.tools.encode;
 
+import io.ottla.option.Arguments;
 import io.ottla.option.Option;
 import io.ottla.option.Usage;
+import io.ottla.option.WrongUseException;
 import io.ottla.schemas.parse.Parser;
 import io.ottla.tools.command.AddedOptions;
-import io.ottla.tools.command.Options;
+import io.ottla.tools.command.ClientSettings;
 import io.ottla.tools.command.Program;
-import io.ottla.tools.command.WrongUseException;
 import io.ottla.tools.probe.SecurityProbe;
 import io.ottla.tools.registry.RegistryClient;
 import io.ottla.tools.registry.RemoteSchemas;
@@ -22,28 +23,29 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** The main class of {@code ottla produce --encode}. */
 public final class EncodingProducer {
+    private static final Option<String> LINE_READER = Option.text("--line-reader", "CLASS", "");
+
     private EncodingProducer() {}
 
     public static void main(String[] args) throws Throwable {
         Program.run(() -> produce(optionsIn(List.of(args))));
     }
 
-    static Options optionsIn(List<String> arguments) {
-        return new Options(
-                new Usage().with(AddedOptions.ENCODE).with(Option.text("--line-reader", "CLASS", "")), arguments);
+    static Arguments optionsIn(List<String> arguments) {
+        return new Usage().with(AddedOptions.FOR_ENCODING).with(LINE_READER).parseKnown(arguments);
     }
 
-    private static void produce(Options options) throws Throwable {
-        if (options.has("--line-reader")) {
+    private static void produce(Arguments options) throws Throwable {
+        if (options.has(LINE_READER)) {
             throw new WrongUseException("--encode is a reader itself; leave out --line-reader");
         }
-        ProducerTool kafka = ProducerTool.parse(options.others());
+        ProducerTool kafka = ProducerTool.parse(options.unmatched());
         Properties ofProducer = kafka.producerSettings();
         Map<?, ?> ofReader = kafka.readerSettings();
         InputForm form = InputForm.of(options, ofReader);
         Map<Object, Object> settings = new HashMap<>(ofProducer);
         settings.putAll(ofReader);
-        RegistryClient registry = RegistryClient.connect(options.value("--schema-registry"), settings);
+        RegistryClient registry = RegistryClient.connect(options.value(ClientSettings.REGISTRY), settings);
         String topic = (String) ofReader.get("topic");
         Parser parser = new Parser(Program.formats());
         RecordEncoder encoder = new RecordEncoder(topic, options, registry, parser, Program::say);
@@ -57,7 +59,7 @@ public final class EncodingProducer {
             return record;
         };
         Input input = new Input(System.in, form);
-        if (options.has("--dry-run")) {
+        if (options.has(AddedOptions.DRY_RUN)) {
             long fitting = input.forEach(draft -> {
                 var _ = records.apply(draft);
             });

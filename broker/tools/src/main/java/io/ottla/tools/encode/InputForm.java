@@ -1,9 +1,10 @@
 package io.ottla.tools.encode;
 
+import io.ottla.option.Arguments;
+import io.ottla.option.WrongUseException;
 import io.ottla.storage.json.CompactJson;
+import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.FailedException;
-import io.ottla.tools.command.Options;
-import io.ottla.tools.command.WrongUseException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,11 +26,11 @@ record InputForm(Shape shape, Optional<String> keySeparator, Optional<String> nu
         EITHER
     }
 
-    static InputForm of(Options options, Map<?, ?> ofReader) {
+    static InputForm of(Arguments options, Map<?, ?> ofReader) {
         Function<String, Optional<String>> property = name -> Optional.ofNullable((String) ofReader.get(name));
         Predicate<String> isOn =
                 name -> Boolean.parseBoolean(property.apply(name).orElse("").strip());
-        Shape shape = options.value("--input", "values|records", "'values' or 'records'")
+        Shape shape = options.matching(AddedOptions.INPUT, "values|records", "'values' or 'records'")
                 .map(name -> Shape.valueOf(name.toUpperCase(Locale.ROOT)))
                 .orElse(Shape.EITHER);
         for (String name : List.of("parse.headers", "ignore.error")) {

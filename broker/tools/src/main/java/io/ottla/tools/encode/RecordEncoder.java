@@ -1,11 +1,12 @@
 package io.ottla.tools.encode;
 
+import io.ottla.option.Arguments;
 import io.ottla.schemas.format.JsonForm;
 import io.ottla.schemas.format.UnencodableException;
 import io.ottla.schemas.format.Written;
 import io.ottla.schemas.parse.Parser;
+import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.FailedException;
-import io.ottla.tools.command.Options;
 import io.ottla.tools.decode.ByteText;
 import io.ottla.tools.decode.Decoded;
 import io.ottla.tools.registry.Part;
@@ -34,13 +35,13 @@ public final class RecordEncoder {
     private final Optional<JsonForm> form;
 
     public RecordEncoder(
-            String topic, Options options, RegistryClient registry, Parser parser, Consumer<String> warnings) {
+            String topic, Arguments options, RegistryClient registry, Parser parser, Consumer<String> warnings) {
         this.topic = topic;
         doubts = new Doubts(options, warnings);
-        form = options.value("--json-form", "plain|avro", "'plain' or 'avro'")
+        form = options.matching(AddedOptions.JSON_FORM, "plain|avro", "'plain' or 'avro'")
                 .map(name -> JsonForm.valueOf(name.toUpperCase(Locale.ROOT)));
-        keepsPartition = options.has("--keep-partition");
-        keepsTimestamp = options.has("--keep-timestamp");
+        keepsPartition = options.has(AddedOptions.KEEP_PARTITION);
+        keepsTimestamp = options.has(AddedOptions.KEEP_TIMESTAMP);
         RemoteSchemas schemas = new RemoteSchemas(registry, parser);
         for (Part part : Part.values()) {
             choices.put(part, new SchemaChoice(part, topic, options, new Subjects(registry), schemas));

@@ -1,11 +1,12 @@
 package io.ottla.tools.encode;
 
+import io.ottla.option.Arguments;
 import io.ottla.schemas.format.UndecodableException;
 import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.payload.Encoder;
 import io.ottla.schemas.payload.Framed;
+import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.FailedException;
-import io.ottla.tools.command.Options;
 import io.ottla.tools.registry.Part;
 import io.ottla.tools.registry.RemoteSchemas;
 import io.ottla.tools.registry.Subjects;
@@ -34,15 +35,19 @@ final class SchemaChoice {
     private final Optional<Subjects.Stored> usual;
     private final Map<Framed.Pointer, Boolean> isUsable = new HashMap<>();
 
-    SchemaChoice(Part part, String topic, Options options, Subjects subjects, RemoteSchemas schemas) {
+    SchemaChoice(Part part, String topic, Arguments options, Subjects subjects, RemoteSchemas schemas) {
         this.subjects = subjects;
         this.schemas = schemas;
-        String prefix = "--" + part.field();
-        subject = options.value(prefix + "-subject").map(SubjectName::parse).orElse(part.subjectOf(topic));
-        version = options.value(prefix + "-version", Subjects.VERSION, "a number or 'latest'");
-        message = options.value(prefix + "-message");
+        boolean isKey = part == Part.KEY;
+        Optional<String> named = options.value(isKey ? AddedOptions.KEY_SUBJECT : AddedOptions.VALUE_SUBJECT);
+        subject = named.map(SubjectName::parse).orElse(part.subjectOf(topic));
+        version = options.matching(
+                isKey ? AddedOptions.KEY_VERSION : AddedOptions.VALUE_VERSION,
+                Subjects.VERSION,
+                "a number or 'latest'");
+        message = options.value(isKey ? AddedOptions.KEY_MESSAGE : AddedOptions.VALUE_MESSAGE);
         usual = subjects.version(subject, version.orElse(Subjects.LATEST));
-        if (usual.isEmpty() && (version.isPresent() || options.has(prefix + "-subject"))) {
+        if (usual.isEmpty() && (version.isPresent() || named.isPresent())) {
             throw Subjects.missing(subject, version.orElse(Subjects.LATEST));
         }
     }

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.condition.Search;
 import io.ottla.condition.Where;
-import io.ottla.tools.command.Options;
-import io.ottla.tools.command.WrongUseException;
+import io.ottla.option.Arguments;
+import io.ottla.option.WrongUseException;
 import io.ottla.tools.decode.Decoded;
 import io.ottla.tools.registry.Part;
 import java.util.ArrayList;
@@ -30,15 +30,15 @@ final class Filter implements Predicate<ConsumerRecord<byte[], byte[]>> {
     /** The place of the first key or value that the condition needs, and that is neither text nor decoded. */
     private Optional<String> unreadable = Optional.empty();
 
-    Filter(Options options, Selection selection, Decoder decoder) {
+    Filter(Arguments options, Selection selection, Decoder decoder) {
         this.selection = selection;
         this.decoder = decoder;
         try {
-            search = Where.parseAll(options.all("--where")).map(Search::new);
+            search = Where.parseAll(options.all(ReadOptions.WHERE)).map(Search::new);
         } catch (IllegalArgumentException wrong) {
             throw new WrongUseException(wrong.getMessage());
         }
-        wanted = options.all("--find").stream()
+        wanted = options.all(ReadOptions.FIND).stream()
                 .map(text -> new String(text.getBytes(UTF_8), ISO_8859_1))
                 .toList();
     }

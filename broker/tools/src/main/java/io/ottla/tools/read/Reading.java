@@ -1,7 +1,7 @@
 package io.ottla.tools.read;
 
+import io.ottla.option.Arguments;
 import io.ottla.tools.command.FailedException;
-import io.ottla.tools.command.Options;
 import io.ottla.tools.scan.Range;
 import io.ottla.tools.scan.Scan;
 import java.time.Duration;
@@ -34,27 +34,28 @@ final class Reading {
     private Map<TopicPartition, Range> beyondEnds = Map.of();
     private long printed;
 
-    Reading(Options options, Selection selection, Decoder decoder, Screen screen, Printer printer) {
+    Reading(Arguments options, Selection selection, Decoder decoder, Screen screen, Printer printer) {
         this.selection = selection;
         this.printer = printer;
         this.decoder = decoder;
-        this.follows = options.has("--follow");
+        this.follows = options.has(ReadOptions.FOLLOW);
         this.filter = new Filter(options, selection, decoder);
-        this.countMax = options.count("--count").orElse(Long.MAX_VALUE);
-        options.refuseTogether("--json", "--format", "--keys");
-        options.refuseTogether("--json", "--no-newline");
-        String template = options.value("--format").orElse(options.has("--keys") ? "{key}\t{value}" : "{value}");
-        this.layout = options.has("--json")
+        this.countMax = options.count(ReadOptions.COUNT).orElse(Long.MAX_VALUE);
+        options.refuseTogether(ReadOptions.JSON, ReadOptions.FORMAT, ReadOptions.KEYS);
+        options.refuseTogether(ReadOptions.JSON, ReadOptions.NO_NEWLINE);
+        String template =
+                options.value(ReadOptions.FORMAT).orElse(options.has(ReadOptions.KEYS) ? "{key}\t{value}" : "{value}");
+        this.layout = options.has(ReadOptions.JSON)
                 ? Layout.json(decoder, partitionCounts, screen)
-                : new Template(template, !options.has("--no-newline"), decoder, screen, ZoneId.systemDefault());
-        this.printsKeys = options.has("--json") || template.contains("{key");
+                : new Template(template, !options.has(ReadOptions.NO_NEWLINE), decoder, screen, ZoneId.systemDefault());
+        this.printsKeys = options.has(ReadOptions.JSON) || template.contains("{key");
         Losses losses = new Losses(decoder, printer);
-        if (options.has("--json")) {
+        if (options.has(ReadOptions.JSON)) {
             lossCheck = losses::checkJson;
-        } else if (screen.isPresent() || options.has("--format") || options.has("--no-newline")) {
+        } else if (screen.isPresent() || options.has(ReadOptions.FORMAT) || options.has(ReadOptions.NO_NEWLINE)) {
             lossCheck = record -> {};
         } else {
-            lossCheck = options.has("--keys") ? losses::checkKeyAndValue : losses::checkValue;
+            lossCheck = options.has(ReadOptions.KEYS) ? losses::checkKeyAndValue : losses::checkValue;
         }
     }
 

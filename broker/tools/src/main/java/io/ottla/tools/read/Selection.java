@@ -1,9 +1,10 @@
 package io.ottla.tools.read;
 
 import io.ottla.broker.text.Times;
-import io.ottla.tools.command.Options;
+import io.ottla.option.Arguments;
+import io.ottla.option.Option;
+import io.ottla.option.WrongUseException;
 import io.ottla.tools.command.TopicPartitions;
-import io.ottla.tools.command.WrongUseException;
 import io.ottla.tools.scan.Range;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -27,9 +28,9 @@ record Selection(
     /** The search for the last records keeps about 40 bytes for each. */
     private static final int LAST_MAX = 1_000_000;
 
-    static Selection of(Options options, ZonedDateTime now) {
+    static Selection of(Arguments options, ZonedDateTime now) {
         refuseFormsOfKcat(options);
-        List<String> topics = options.others().stream()
+        List<String> topics = options.operands().stream()
                 .flatMap(word -> Stream.of(word.split(",", -1)))
                 .map(TopicPartitions::checkedName)
                 .distinct()
@@ -37,15 +38,17 @@ record Selection(
         if (topics.isEmpty()) {
             throw new WrongUseException("name a topic, as in 'ottla read orders --last 10'");
         }
-        Range offsets = options.value(
-                        "--offset", "\\d{1,18}(-\\d{1,18})?", "an offset such as 100, or a range such as 100-199")
+        Range offsets = options.matching(
+                        ReadOptions.OFFSET,
+                        "\\d{1,18}(-\\d{1,18})?",
+                        "an offset such as 100, or a range such as 100-199")
                 .map(text -> text.contains("-") ? rangeOf(text) : new Range(Long.parseLong(text), Long.MAX_VALUE))
                 .orElse(Range.ALL);
         Range times = timesOf(options, now);
-        if (options.has("--follow") && (offsets.hasEnd() || times.hasEnd())) {
+        if (options.has(ReadOptions.FOLLOW) && (offsets.hasEnd() || times.hasEnd())) {
             throw new WrongUseException("--follow has no end; leave out --follow, or --until and the last offset");
         }
-        OptionalLong last = options.count("--last");
+        OptionalLong last = options.count(ReadOptions.LAST);
         if (last.orElse(0) > LAST_MAX) {
             throw new WrongUseException("--last takes at most " + LAST_MAX + "; for more, use --since or --offset");
         }
@@ -55,23 +58,23 @@ record Selection(
                 offsets,
                 times,
                 last.stream().mapToInt(Math::toIntExact).findAny(),
-                options.has("--stop-early"));
+                options.has(ReadOptions.STOP_EARLY));
     }
 
-    private static void refuseFormsOfKcat(Options options) {
-        if (options.has("--follow") && options.others().stream().anyMatch(word -> word.contains("%"))) {
+    private static void refuseFormsOfKcat(Arguments options) {
+        if (options.has(ReadOptions.FOLLOW) && options.operands().stream().anyMatch(word -> word.contains("%"))) {
             throw new WrongUseException("-f means --follow; for a template, write --format '{key} {value}'");
         }
-        String offset = options.value("--offset").orElse("");
+        String offset = options.value(ReadOptions.OFFSET).orElse("");
         if (offset.matches("-\\d+")) {
             throw new WrongUseException(
                     "--offset counts from the beginning; for the newest records, write --last " + offset.substring(1));
         }
     }
 
-    private static List<Range> partitionsOf(Options options) {
+    private static List<Range> partitionsOf(Arguments options) {
         List<Range> partitions = new ArrayList<>();
-        for (String list : options.all("--partition")) {
+        for (String list : options.all(ReadOptions.PARTITION)) {
             for (String item : list.split(",", -1)) {
                 if (!item.strip().matches("\\d{1,9}(-\\d{1,9})?")) {
                     throw new WrongUseException("--partition takes numbers such as 3 or 0,2-5, and not '" + list + "'");
@@ -92,10 +95,10 @@ record Selection(
         return range;
     }
 
-    private static Range timesOf(Options options, ZonedDateTime now) {
+    private static Range timesOf(Arguments options, ZonedDateTime now) {
         Range times = new Range(
-                timeOf(options, "--since", now).orElse(Long.MIN_VALUE),
-                timeOf(options, "--until", now).orElse(Long.MAX_VALUE));
+                timeOf(options, ReadOptions.SINCE, now).orElse(Long.MIN_VALUE),
+                timeOf(options, ReadOptions.UNTIL, now).orElse(Long.MAX_VALUE));
         if (times.isEmpty()) {
             throw new WrongUseException("--since is " + Times.shown(times.from(), now.getZone())
                     + ", which is not before --until, " + Times.shown(times.end(), now.getZone())
@@ -104,9 +107,9 @@ record Selection(
         return times;
     }
 
-    private static Optional<Long> timeOf(Options options, String option, ZonedDateTime now) {
+    private static Optional<Long> timeOf(Arguments options, Option<String> option, ZonedDateTime now) {
         try {
-            return options.value(option).map(text -> Times.parse(option, text, now));
+            return options.value(option).map(text -> Times.parse(option.toString(), text, now));
         } catch (IllegalArgumentException unreadable) {
             throw new WrongUseException(unreadable.getMessage());
         }

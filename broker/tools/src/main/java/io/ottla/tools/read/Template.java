@@ -3,7 +3,7 @@ package io.ottla.tools.read;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.condition.JsonWalk;
-import io.ottla.tools.command.WrongUseException;
+import io.ottla.option.WrongUseException;
 import io.ottla.tools.decode.ByteText;
 import io.ottla.tools.registry.Part;
 import java.io.ByteArrayOutputStream;

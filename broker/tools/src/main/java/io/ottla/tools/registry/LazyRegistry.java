@@ -8,7 +8,6 @@ import java.util.function.Supplier;
 
 /** A registry that is first asked when a record needs it, so that topics without schemas need none. */
 public final class LazyRegistry {
-    public static final String OPTION = "--schema-registry";
 
     private final Optional<String> option;
     private final Map<?, ?> settings;

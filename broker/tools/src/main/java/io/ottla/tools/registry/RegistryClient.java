@@ -1,8 +1,8 @@
 package io.ottla.tools.registry;
 
+import io.ottla.option.WrongUseException;
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.JsonFields;
-import io.ottla.tools.command.WrongUseException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package io.ottla.tools.registry;
 
-import io.ottla.tools.command.WrongUseException;
+import io.ottla.option.WrongUseException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;

@@ -1,6 +1,6 @@
 package io.ottla.tools.schemas;
 
-import io.ottla.tools.command.WrongUseException;
+import io.ottla.option.WrongUseException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;

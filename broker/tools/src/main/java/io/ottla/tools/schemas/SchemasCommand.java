@@ -3,15 +3,15 @@ package io.ottla.tools.schemas;
 import static io.ottla.option.Option.flag;
 import static io.ottla.option.Option.text;
 
+import io.ottla.option.Arguments;
 import io.ottla.option.Option;
 import io.ottla.option.Usage;
+import io.ottla.option.WrongUseException;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.parse.Parser;
 import io.ottla.tools.command.ClientSettings;
-import io.ottla.tools.command.Options;
 import io.ottla.tools.command.Program;
-import io.ottla.tools.command.WrongUseException;
 import io.ottla.tools.registry.RegistryClient;
 import io.ottla.tools.registry.Subjects;
 import java.io.PrintStream;
@@ -41,12 +41,17 @@ public final class SchemasCommand {
           check     Tells if a file and its imports can be registered. Changes nothing.
           register  Registers a file and its imports, if all pass that check.""";
 
-    private static final List<Option<?>> OPTIONS = List.of(
-            text("--import-path", "FOLDER", "A folder with imports, searched before the file's own. May be repeated."),
-            text("--type", "avro|protobuf|json", "The file's format, if its ending and its text leave that open."),
-            text("--id", "ID", "The id of the schema to show."),
-            flag("--names", "Lists only the names."),
-            flag("--json", "Prints the result as one object of JSON."));
+    private static final Option<List<String>> IMPORT_PATH = text(
+                    "--import-path",
+                    "FOLDER",
+                    "A folder with imports, searched before the file's own. May be repeated.")
+            .repeated();
+    private static final Option<String> TYPE =
+            text("--type", "avro|protobuf|json", "The file's format, if its ending and its text leave that open.");
+    private static final Option<String> ID = text("--id", "ID", "The id of the schema to show.");
+    private static final Option<Boolean> NAMES = flag("--names", "Lists only the names.");
+    private static final Option<Boolean> JSON = flag("--json", "Prints the result as one object of JSON.");
+    private static final List<Option<?>> OPTIONS = List.of(IMPORT_PATH, TYPE, ID, NAMES, JSON);
 
     private SchemasCommand() {}
 
@@ -60,29 +65,29 @@ public final class SchemasCommand {
     }
 
     static void run(List<String> arguments, List<Format> formats, PrintStream out) {
-        Options options = new Options(usage(), arguments);
-        if (options.has("--help")) {
-            out.print(Options.help(usage(), SYNOPSIS));
+        Arguments options = usage().parseKnown(arguments);
+        if (options.has(ClientSettings.HELP)) {
+            out.print(usage().help(SYNOPSIS));
             return;
         }
         Consumer<Steps> step = stepOf(options, formats);
-        RegistryClient registry = RegistryClient.connect(options.value("--schema-registry"), settingsOf(options));
-        step.accept(new Steps(new Subjects(registry), new Parser(formats), out, options.has("--json")));
+        RegistryClient registry = RegistryClient.connect(options.value(ClientSettings.REGISTRY), settingsOf(options));
+        step.accept(new Steps(new Subjects(registry), new Parser(formats), out, options.has(JSON)));
     }
 
     /** Finds wrong arguments and files before any registry is asked. */
-    private static Consumer<Steps> stepOf(Options options, List<Format> formats) {
-        List<String> words = options.others();
+    private static Consumer<Steps> stepOf(Arguments options, List<Format> formats) {
+        List<String> words = options.unmatched();
         words.forEach(word -> require(!word.startsWith("--"), "there is no option " + word));
         require(!words.contains(""), "an argument is empty");
         String name = words.isEmpty() ? "" : words.getFirst();
-        require(!options.has("--id") || name.equals("show"), "--id goes only with 'show'");
+        require(!options.has(ID) || name.equals("show"), "--id goes only with 'show'");
         return switch (name) {
             case "list" -> {
                 require(words.size() == 1, "'list' takes no subject");
-                yield options.has("--names") && !options.has("--json") ? Steps::listNames : Steps::list;
+                yield options.has(NAMES) && !options.has(JSON) ? Steps::listNames : Steps::list;
             }
-            case "show" -> show(words, options.value("--id", "[0-9]{1,9}", "a number"));
+            case "show" -> show(words, options.matching(ID, "[0-9]{1,9}", "a number"));
             case "check", "register" -> {
                 require(
                         words.size() == 3,
@@ -107,12 +112,12 @@ public final class SchemasCommand {
         return steps -> steps.show(SubjectName.parse(words.get(1)), version);
     }
 
-    private static List<Bundle.Member> bundleOf(SubjectName subject, Path file, Options options, List<Format> formats) {
-        List<Path> importPath =
-                options.all("--import-path").stream().map(Path::of).toList();
+    private static List<Bundle.Member> bundleOf(
+            SubjectName subject, Path file, Arguments options, List<Format> formats) {
+        List<Path> importPath = options.all(IMPORT_PATH).stream().map(Path::of).toList();
         importPath.forEach(folder -> require(Files.isDirectory(folder), "there is no folder " + folder));
         String text = SchemaFile.textOf(file);
-        String type = options.value("--type", "(?i)avro|protobuf|json", "avro, protobuf or json")
+        String type = options.matching(TYPE, "(?i)avro|protobuf|json", "avro, protobuf or json")
                 .orElseGet(() -> Language.of(file, text).name());
         Format format = formats.stream()
                 .filter(one -> one.type().equalsIgnoreCase(type))
@@ -121,10 +126,10 @@ public final class SchemasCommand {
         return Bundle.of(SchemaFile.of(file, text, format), subject, format, importPath);
     }
 
-    private static Properties settingsOf(Options options) {
+    private static Properties settingsOf(Arguments options) {
         Properties settings = new Properties();
         settings.putAll(ClientSettings.inFile(options));
-        settings.put("bootstrap.servers", options.value("--bootstrap-server").orElse("localhost:9092"));
+        settings.put("bootstrap.servers", options.value(ClientSettings.SERVERS).orElse("localhost:9092"));
         return settings;
     }
 

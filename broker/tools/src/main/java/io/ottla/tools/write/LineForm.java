@@ -1,8 +1,9 @@
 package io.ottla.tools.write;
 
+import io.ottla.option.Arguments;
 import io.ottla.storage.json.CompactJson;
+import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.FailedException;
-import io.ottla.tools.command.Options;
 import io.ottla.tools.encode.Doubts;
 import io.ottla.tools.encode.Draft;
 import io.ottla.tools.encode.Input;
@@ -42,25 +43,29 @@ final class LineForm implements Input.Form {
     private boolean isGuessed;
     private boolean hasFormerLines;
 
-    LineForm(Options options, Doubts doubts, Consumer<String> warnings) {
+    LineForm(Arguments options, Doubts doubts, Consumer<String> warnings) {
         this.warnings = warnings;
         this.doubts = doubts;
-        options.refuseTogether("--json", "--plain");
-        options.refuseTogether("--json", "--whole", "--keys", "--tombstones");
-        options.refuseTogether("--json", "--whole", "--key-separator", "--tombstones");
-        options.refuseTogether("--key", "--keys", "--tombstones");
-        options.refuseTogether("--key", "--key-separator");
-        keySeparator = options.value("--key-separator")
+        options.refuseTogether(WriteOptions.JSON, WriteOptions.PLAIN);
+        options.refuseTogether(WriteOptions.JSON, WriteOptions.WHOLE, WriteOptions.KEYS, WriteOptions.TOMBSTONES);
+        options.refuseTogether(
+                WriteOptions.JSON, WriteOptions.WHOLE, WriteOptions.KEY_SEPARATOR, WriteOptions.TOMBSTONES);
+        options.refuseTogether(WriteOptions.KEY, WriteOptions.KEYS, WriteOptions.TOMBSTONES);
+        options.refuseTogether(WriteOptions.KEY, WriteOptions.KEY_SEPARATOR);
+        keySeparator = options.value(WriteOptions.KEY_SEPARATOR)
                 .map(text -> text.replace("\\t", "\t"))
-                .or(() -> options.has("--keys") ? Optional.of("\t") : Optional.empty());
-        hasTombstones = options.has("--tombstones");
-        encodes = options.has("--encode");
-        keepsTimestamps = !options.has("--new-timestamps");
-        readsFile = options.others().size() > 1 && !options.others().getLast().equals("-");
-        if (options.has("--json")) {
+                .or(() -> options.has(WriteOptions.KEYS) ? Optional.of("\t") : Optional.empty());
+        hasTombstones = options.has(WriteOptions.TOMBSTONES);
+        encodes = options.has(AddedOptions.ENCODE);
+        keepsTimestamps = !options.has(WriteOptions.NEW_TIMESTAMPS);
+        readsFile =
+                options.operands().size() > 1 && !options.operands().getLast().equals("-");
+        if (options.has(WriteOptions.JSON)) {
             shape = Shape.RECORDS;
         } else {
-            shape = options.has("--plain") || hasTombstones || keySeparator.isPresent() ? Shape.PLAIN : Shape.UNKNOWN;
+            shape = options.has(WriteOptions.PLAIN) || hasTombstones || keySeparator.isPresent()
+                    ? Shape.PLAIN
+                    : Shape.UNKNOWN;
         }
     }
 

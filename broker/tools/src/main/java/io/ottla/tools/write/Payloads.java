@@ -1,12 +1,12 @@
 package io.ottla.tools.write;
 
+import io.ottla.option.Arguments;
 import io.ottla.option.Option;
+import io.ottla.option.WrongUseException;
 import io.ottla.schemas.payload.Framed;
 import io.ottla.storage.json.Json;
 import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.FailedException;
-import io.ottla.tools.command.Options;
-import io.ottla.tools.command.WrongUseException;
 import io.ottla.tools.decode.Decoded;
 import io.ottla.tools.encode.Brackets;
 import io.ottla.tools.encode.Doubts;
@@ -32,7 +32,7 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
  */
 final class Payloads {
     private final String topic;
-    private final Options options;
+    private final Arguments options;
     private final LazyRegistry registry;
     private final Consumer<String> warnings;
     private final Map<Part, TargetSchemas> targets = new EnumMap<>(Part.class);
@@ -41,7 +41,7 @@ final class Payloads {
     private final LargeNumbers numbers = new LargeNumbers();
     private RecordEncoder encoder;
 
-    Payloads(String topic, Options options, LazyRegistry registry, Doubts doubts, Consumer<String> warnings) {
+    Payloads(String topic, Arguments options, LazyRegistry registry, Doubts doubts, Consumer<String> warnings) {
         this.topic = topic;
         this.options = options;
         this.registry = registry;
@@ -52,11 +52,11 @@ final class Payloads {
             targets.put(part, new TargetSchemas(part, topic, registry, doubts, warnings));
         }
         for (Option<?> option : AddedOptions.SCHEMA_CHOICE) {
-            if (options.has(option.toString()) && !options.has("--encode")) {
+            if (options.has(option) && !options.has(AddedOptions.ENCODE)) {
                 throw new WrongUseException(option + " goes only with --encode");
             }
         }
-        if (options.has("--encode")) {
+        if (options.has(AddedOptions.ENCODE)) {
             encoder();
         }
     }
@@ -73,7 +73,7 @@ final class Payloads {
         RecordHeaders headers = new RecordHeaders(draft.headers());
         checkUndecoded(Part.KEY, draft.key(), draft, headers);
         checkUndecoded(Part.VALUE, draft.value(), draft, headers);
-        if (options.has("--encode")) {
+        if (options.has(AddedOptions.ENCODE)) {
             return encoder().encode(draft);
         }
         Draft.Content key = kept(Part.KEY, draft.key(), headers);
@@ -97,7 +97,7 @@ final class Payloads {
     private void noteNumbers(Draft.Content content) {
         if (content instanceof Draft.Text text
                 && text.named().isEmpty()
-                && (text.plain().isEmpty() || options.has("--encode"))) {
+                && (text.plain().isEmpty() || options.has(AddedOptions.ENCODE))) {
             numbers.note(text.json());
         }
     }
@@ -134,8 +134,9 @@ final class Payloads {
         if (!(content instanceof Draft.Bytes given)
                 || Decoded.framed(part, given.bytes(), headers).isPresent()) {
             subjects.noteSchema(part);
-        } else if (given.bytes() != null && !options.has("--plain")) {
-            subjects.checkPlain(part, options.has("--json") || draft.place().isPresent());
+        } else if (given.bytes() != null && !options.has(WriteOptions.PLAIN)) {
+            subjects.checkPlain(
+                    part, options.has(WriteOptions.JSON) || draft.place().isPresent());
         }
     }
 

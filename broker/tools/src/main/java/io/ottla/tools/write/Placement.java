@@ -1,10 +1,11 @@
 package io.ottla.tools.write;
 
+import io.ottla.option.Arguments;
+import io.ottla.option.WrongUseException;
 import io.ottla.placement.KeySample;
 import io.ottla.placement.Partitioner;
+import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.FailedException;
-import io.ottla.tools.command.Options;
-import io.ottla.tools.command.WrongUseException;
 import io.ottla.tools.encode.Doubts;
 import io.ottla.tools.encode.Draft;
 import io.ottla.tools.encode.OrderCheck;
@@ -60,24 +61,24 @@ final class Placement {
     private int keptKeys;
     private int keptCount;
 
-    Placement(Options options, Doubts doubts, Consumer<String> warnings) {
-        options.refuseTogether("--partition", "--keep-partition", "--repartition");
-        options.refuseTogether("--partition", "--keep-partition", "--partitioner");
+    Placement(Arguments options, Doubts doubts, Consumer<String> warnings) {
+        options.refuseTogether(WriteOptions.PARTITION, AddedOptions.KEEP_PARTITION, WriteOptions.REPARTITION);
+        options.refuseTogether(WriteOptions.PARTITION, AddedOptions.KEEP_PARTITION, WriteOptions.PARTITIONER);
         this.warnings = warnings;
         this.doubts = doubts;
         order = new OrderCheck(doubts);
         choice = new PartitionerChoice(doubts, warnings);
-        chosen = options.value("--partition", "\\d{1,9}", "the number of a partition")
+        chosen = options.matching(WriteOptions.PARTITION, "\\d{1,9}", "the number of a partition")
                 .map(Integer::valueOf);
-        named = options.value("--partitioner")
+        named = options.value(WriteOptions.PARTITIONER)
                 .map(name -> Partitioner.named(name)
                         .orElseThrow(() -> new WrongUseException(
                                 "--partitioner takes murmur2, crc32 or fnv1a, and not '" + name + "'")));
-        keeps = options.has("--keep-partition");
-        hasOneKey = options.has("--key");
-        deletesKeys = options.has("--tombstones");
+        keeps = options.has(AddedOptions.KEEP_PARTITION);
+        hasOneKey = options.has(WriteOptions.KEY);
+        deletesKeys = options.has(WriteOptions.TOMBSTONES);
         // The former partitions say nothing about a new key.
-        goesByKey = options.has("--repartition") || hasOneKey || named.isPresent();
+        goesByKey = options.has(WriteOptions.REPARTITION) || hasOneKey || named.isPresent();
     }
 
     void lookInto(TopicKeys keys) {

@@ -1,17 +1,14 @@
 package io.ottla.tools.write;
 
-import static io.ottla.option.Option.flag;
 import static io.ottla.option.Option.text;
 
-import io.ottla.option.Option;
-import io.ottla.option.Usage;
+import io.ottla.option.Arguments;
+import io.ottla.option.WrongUseException;
 import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.ClientSettings;
 import io.ottla.tools.command.FailedException;
-import io.ottla.tools.command.Options;
 import io.ottla.tools.command.Program;
 import io.ottla.tools.command.TopicPartitions;
-import io.ottla.tools.command.WrongUseException;
 import io.ottla.tools.encode.Drafts;
 import io.ottla.tools.encode.Sending;
 import io.ottla.tools.probe.SecurityProbe;
@@ -37,48 +34,6 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** The main class of {@code ottla write}. */
 public final class WriteCommand {
-    private static final List<Option<?>> INPUT = List.of(
-            flag("--keys", "Each line has a key, a tab and a value."),
-            text("--key-separator", "TEXT", "The same, with another separator."),
-            flag("--json", "Each line is a record, such as {\"key\":\"a\",\"value\":{\"id\":17}}."),
-            flag("--plain", "Each line is a value, even if it looks like a record or the topic has a schema."),
-            flag("--tombstones", "Each line is a key, which gets a null value in each partition that has it."),
-            flag("--whole", "The whole input is one value, which may be binary."));
-
-    private static final List<Option<?>> RECORDS = List.of(
-            text("--key", "KEY", "The key of all records."),
-            text("--header", "NAME=VALUE", "Adds a header to all records. It may be repeated."),
-            text("--partition", "N", "The partition of all records."),
-            flag(
-                    "--keep-partition",
-                    "Copied records keep their partition. By default, they do so if the topic has as many partitions as their source, and otherwise go by their keys."),
-            flag("--repartition", "Copied records always go by their keys."),
-            text(
-                    "--partitioner",
-                    "HASH",
-                    "Places keys by murmur2 (Java), crc32 (librdkafka) or fnv1a (sarama). By default, the topic's newest keys show the hash."),
-            flag(
-                    "--no-lookup",
-                    "Reads no records of the topic. A tombstone then goes only to the partition of its hash."),
-            flag("--new-timestamps", "Copied records get the present time."),
-            text("--compression", "CODEC", "gzip, snappy, lz4, zstd or none."),
-            AddedOptions.FORCE,
-            flag("--dry-run", "Checks the input, and sends nothing."));
-
-    private static final List<Option<?>> SCHEMAS =
-            AddedOptions.withSchemaChoice(flag("--encode", "Encodes JSON by the subjects TOPIC-value and TOPIC-key."));
-
-    /** Advice for the options of kcat and rpk. */
-    private static final Map<String, String> HABITS = Map.of(
-            "-K", "write --key-separator TEXT, or --keys for a tab",
-            "-k", "write --key KEY",
-            "-H", "write --header NAME=VALUE",
-            "-p", "write --partition N",
-            "-z", "write --compression CODEC",
-            "-f|--format", "write --keys, --key-separator TEXT or --json",
-            "-l", "name the file after the topic",
-            "-P", "leave it out");
-
     /** Holds the largest record, and leaves room in a heap of 128 MB. */
     private static final int BUFFER_BYTES = 20 << 20;
 
@@ -92,39 +47,25 @@ public final class WriteCommand {
 
     public static void main(String[] args) throws Throwable {
         Program.runOwn(() -> {
-            Options options = optionsIn(List.of(args));
-            if (options.has("--help")) {
-                System.out.print(Options.help(usage(), "Usage: ottla write TOPIC [FILE] [OPTION]..."));
+            Arguments options = WriteOptions.parse(List.of(args));
+            if (options.has(ClientSettings.HELP)) {
+                System.out.print(WriteOptions.help());
                 return;
             }
-            options.refuseUnknown("ottla write", HABITS);
-            if (options.others().isEmpty() || options.others().size() > 2) {
+            if (options.operands().isEmpty() || options.operands().size() > 2) {
                 throw new WrongUseException("name one topic, and at most one file, as in 'ottla write orders a.jsonl'");
             }
             Program.silenceClient(false);
-            write(TopicPartitions.checkedName(options.others().getFirst()), options);
+            write(TopicPartitions.checkedName(options.operands().getFirst()), options);
         });
     }
 
-    private static Usage usage() {
-        return ClientSettings.addTo(new Usage(
-                        "Stores each line of a file or of the standard input as a record, and tells how many were written.",
-                        "It recognises the lines of 'ottla read --json', and copies them with their keys, headers and timestamps.")
-                .section("The input; by default, each line is a value. Empty and blank lines are skipped:", INPUT)
-                .section("The records:", RECORDS)
-                .section("Schemas:", SCHEMAS));
-    }
-
-    static Options optionsIn(List<String> arguments) {
-        return new Options(usage(), arguments);
-    }
-
-    private static void write(String topic, Options options) throws IOException {
+    private static void write(String topic, Arguments options) throws IOException {
         Map<String, Object> settings = ClientSettings.of(options);
-        options.value("--compression", "gzip|snappy|lz4|zstd|none", "gzip, snappy, lz4, zstd or none")
+        options.matching(WriteOptions.COMPRESSION, "gzip|snappy|lz4|zstd|none", "gzip, snappy, lz4, zstd or none")
                 .ifPresent(codec -> settings.put("compression.type", codec));
         try (InputStream in = inputOf(options)) {
-            LazyRegistry registry = new LazyRegistry(options.value(LazyRegistry.OPTION), settings);
+            LazyRegistry registry = new LazyRegistry(options.value(ClientSettings.REGISTRY), settings);
             Writing writing = new Writing(topic, options, registry, Program::say);
             SecurityProbe probe = SecurityProbe.startWithoutWaiting(settings);
             writing.respect(settings);
@@ -139,7 +80,7 @@ public final class WriteCommand {
                 } else {
                     writing.checkNewName(consumer.listTopics().keySet());
                 }
-                if (options.has("--dry-run")) {
+                if (options.has(AddedOptions.DRY_RUN)) {
                     rehearse(topic, existing, writing, writing.drafts(in));
                     return;
                 }
@@ -182,8 +123,8 @@ public final class WriteCommand {
         }
     }
 
-    private static InputStream inputOf(Options options) {
-        String file = options.others().size() < 2 ? "-" : options.others().getLast();
+    private static InputStream inputOf(Arguments options) {
+        String file = options.operands().size() < 2 ? "-" : options.operands().getLast();
         try {
             return file.equals("-") ? System.in : new FileInputStream(file);
         } catch (IOException unreadable) {

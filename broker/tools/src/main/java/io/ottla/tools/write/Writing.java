@@ -2,9 +2,10 @@ package io.ottla.tools.write;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ottla.option.Arguments;
+import io.ottla.option.WrongUseException;
+import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.FailedException;
-import io.ottla.tools.command.Options;
-import io.ottla.tools.command.WrongUseException;
 import io.ottla.tools.decode.ByteText;
 import io.ottla.tools.encode.Doubts;
 import io.ottla.tools.encode.Draft;
@@ -30,7 +31,7 @@ final class Writing {
     static final int RECORD_BYTES_MAX = 16 << 20;
 
     private final String topic;
-    private final Options options;
+    private final Arguments options;
     private final Consumer<String> warnings;
     private final Doubts doubts;
     private final LineForm form;
@@ -41,7 +42,7 @@ final class Writing {
     private Optional<Retention> retention = Optional.empty();
     private boolean hasKeys;
 
-    Writing(String topic, Options options, LazyRegistry registry, Consumer<String> warnings) {
+    Writing(String topic, Arguments options, LazyRegistry registry, Consumer<String> warnings) {
         this.topic = topic;
         this.options = options;
         this.warnings = warnings;
@@ -49,8 +50,8 @@ final class Writing {
         this.form = new LineForm(options, doubts, warnings);
         this.placement = new Placement(options, doubts, warnings);
         this.addedHeaders =
-                options.all("--header").stream().map(Writing::headerOf).toList();
-        this.givenKey = options.value("--key").map(Draft.Text::of);
+                options.all(WriteOptions.HEADER).stream().map(Writing::headerOf).toList();
+        this.givenKey = options.value(WriteOptions.KEY).map(Draft.Text::of);
         this.payloads = new Payloads(topic, options, registry, doubts, warnings);
     }
 
@@ -64,7 +65,7 @@ final class Writing {
 
     /** Lets partitions and checks depend on the records that the topic has. */
     void lookInto(org.apache.kafka.clients.consumer.Consumer<byte[], byte[]> consumer) {
-        if (!options.has("--no-lookup")) {
+        if (!options.has(WriteOptions.NO_LOOKUP)) {
             TopicKeys existing = new TopicKeys(consumer, topic, warnings::accept);
             placement.lookInto(existing);
             payloads.lookInto(existing);
@@ -89,8 +90,8 @@ final class Writing {
     }
 
     Drafts drafts(InputStream in) {
-        return options.has("--whole")
-                ? new WholeInput(in, options.has("--encode"))
+        return options.has(WriteOptions.WHOLE)
+                ? new WholeInput(in, options.has(AddedOptions.ENCODE))
                 : new Input(in, form).withPreview(placement::preview).withMergedPartitions();
     }
 
@@ -130,7 +131,9 @@ final class Writing {
         return new ProducerRecord<>(
                 topic,
                 placement.partitionOf(draft, record.key(), partitionCount).orElse(null),
-                options.has("--new-timestamps") ? null : draft.timestampMs().orElse(null),
+                options.has(WriteOptions.NEW_TIMESTAMPS)
+                        ? null
+                        : draft.timestampMs().orElse(null),
                 record.key(),
                 record.value(),
                 record.headers());

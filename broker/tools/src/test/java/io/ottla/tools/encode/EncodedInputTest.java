@@ -3,9 +3,9 @@ package io.ottla.tools.encode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.option.Arguments;
 import io.ottla.schemas.TestRegistry;
 import io.ottla.schemas.fake.WordsFormat;
-import io.ottla.tools.command.Options;
 import io.ottla.tools.registry.FakeRegistry;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.Charset;
@@ -192,7 +192,7 @@ class EncodedInputTest {
 
     /** Returns each record's key and value, with an id as in {@code 1:payload}. */
     private List<String> send(String topic, byte[] input, String... arguments) {
-        Options options = EncodingProducer.optionsIn(List.of(arguments));
+        Arguments options = EncodingProducer.optionsIn(List.of(arguments));
         RecordEncoder encoder = new RecordEncoder(
                 topic, options, FakeRegistry.client(registry.url(), Map.of()), core.parser, warnings::add);
         producer.clear();

@@ -2,9 +2,9 @@ package io.ottla.tools.read;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.option.Arguments;
+import io.ottla.option.WrongUseException;
 import io.ottla.tools.command.ClientSettings;
-import io.ottla.tools.command.Options;
-import io.ottla.tools.command.WrongUseException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,10 +20,9 @@ class MistakesTest {
     private static final ZonedDateTime NOW = ZonedDateTime.parse("2030-02-04T12:00+01:00[Europe/Berlin]");
 
     private static void check(String arguments) {
-        Options options = ReadCommand.optionsIn(List.of(arguments.split(" ", -1)));
-        options.refuseUnknown("ottla read", ReadCommand.HABITS);
+        Arguments options = ReadOptions.parse(List.of(arguments.split(" ", -1)));
         Selection.of(options, NOW);
-        options.value("--format").ifPresent(text -> new Template(text, true, null, null, NOW.getZone()));
+        options.value(ReadOptions.FORMAT).ifPresent(text -> new Template(text, true, null, null, NOW.getZone()));
     }
 
     @ParameterizedTest
@@ -51,7 +50,7 @@ class MistakesTest {
     @Test
     void theSettingsOfKcatAreNamed(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("kcat.conf"), "security.protocol=SASL_SSL\nsasl.username=a\n");
-        Options options = ReadCommand.optionsIn(List.of("t", "--command-config", file.toString()));
+        Arguments options = ReadOptions.parse(List.of("t", "--command-config", file.toString()));
 
         assertThatThrownBy(() -> ClientSettings.of(options)).hasMessageContaining("is a key of librdkafka");
     }

@@ -1,9 +1,9 @@
 package io.ottla.tools.read;
 
+import io.ottla.option.Arguments;
 import io.ottla.terminal.ProgressBar;
 import io.ottla.terminal.Terminal;
 import io.ottla.tools.command.FailedException;
-import io.ottla.tools.command.Options;
 import io.ottla.tools.registry.LazyRegistry;
 import java.io.ByteArrayOutputStream;
 import java.nio.channels.Channels;
@@ -28,7 +28,7 @@ public record Printed(byte[] output, List<String> warnings, boolean hasFailed) {
     /** @param registry null to decode nothing */
     static Printed by(
             FakeLogs logs, LazyRegistry registry, Map<TopicPartition, Long> highWatermarks, String... arguments) {
-        Options options = ReadCommand.optionsIn(
+        Arguments options = ReadOptions.parse(
                 Stream.concat(Stream.of("t"), Stream.of(arguments)).toList());
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         List<String> warnings = new ArrayList<>();

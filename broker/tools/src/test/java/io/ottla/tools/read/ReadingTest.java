@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.option.Arguments;
 import io.ottla.schemas.fake.WordsFormat;
 import io.ottla.schemas.parse.Parser;
 import io.ottla.terminal.ProgressBar;
 import io.ottla.terminal.Terminal;
-import io.ottla.tools.command.Options;
 import io.ottla.tools.decode.ByteText;
 import io.ottla.tools.registry.FakeRegistry;
 import io.ottla.tools.registry.LazyRegistry;
@@ -51,7 +51,7 @@ class ReadingTest {
     private Terminal terminal = Terminal.NONE;
 
     private String read(String... arguments) throws IOException {
-        Options options = ReadCommand.optionsIn(
+        Arguments options = ReadOptions.parse(
                 Stream.concat(Stream.of("t"), Stream.of(arguments)).toList());
         var schemas =
                 new LazyRegistry(Optional.of(registry.url()), Map.of(), () -> new Parser(List.of(new WordsFormat())));
@@ -60,7 +60,7 @@ class ReadingTest {
             new Reading(
                             options,
                             Selection.of(options, Instant.ofEpochMilli(START_MS).atZone(ZoneOffset.UTC)),
-                            new Decoder(schemas, !options.has("--raw"), warnings::add),
+                            new Decoder(schemas, !options.has(ReadOptions.RAW), warnings::add),
                             new Screen(terminal),
                             new Printer(out.getChannel(), new ProgressBar(System.err, Terminal.NONE)))
                     .readToEnds(logs, _ -> Map.of());

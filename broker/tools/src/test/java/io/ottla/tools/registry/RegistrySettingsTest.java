@@ -3,7 +3,7 @@ package io.ottla.tools.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.tools.command.WrongUseException;
+import io.ottla.option.WrongUseException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -3,12 +3,12 @@ package io.ottla.tools.schemas;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.option.WrongUseException;
 import io.ottla.schemas.TestRegistry;
 import io.ottla.schemas.fake.WordsFormat;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.parse.Parser;
 import io.ottla.schemas.rest.RestApi;
-import io.ottla.tools.command.WrongUseException;
 import io.ottla.tools.registry.FakeRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

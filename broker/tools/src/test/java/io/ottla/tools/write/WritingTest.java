@@ -58,7 +58,7 @@ class WritingTest {
     /** Returns each record's key and value, with one character for each byte. */
     private List<String> write(InputStream input, String... arguments) {
         var schemas = new LazyRegistry(Optional.of(registry.url()), Map.of(), () -> core.parser);
-        Writing writing = new Writing("orders", WriteCommand.optionsIn(List.of(arguments)), schemas, warnings::add);
+        Writing writing = new Writing("orders", WriteOptions.parse(List.of(arguments)), schemas, warnings::add);
         producer.clear();
         sending = new Sending(producer, false);
         sending.sendAll(writing.drafts(input), draft -> writing.recordOf(draft, 3));

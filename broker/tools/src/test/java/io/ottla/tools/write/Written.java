@@ -25,7 +25,7 @@ final class Written {
     /** Returns the warnings. */
     static List<String> into(FakeLogs logs, LazyRegistry registry, byte[] input, String... arguments) {
         List<String> warnings = new ArrayList<>();
-        Writing writing = new Writing("t", WriteCommand.optionsIn(List.of(arguments)), registry, warnings::add);
+        Writing writing = new Writing("t", WriteOptions.parse(List.of(arguments)), registry, warnings::add);
         writing.lookInto(logs);
         writing.drafts(new ByteArrayInputStream(input))
                 .forEach(draft ->

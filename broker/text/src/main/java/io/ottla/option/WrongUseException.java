@@ -1,4 +1,4 @@
-package io.ottla.tools.command;
+package io.ottla.option;
 
 /** An option or a setting is wrong. The message is for the user, and has no secret. */
 public final class WrongUseException extends RuntimeException {
