@@ -25,6 +25,6 @@ class ProgramTest {
 
     @Test
     void settingsAreRead() {
-        assertThat(Settings.builder().temporaryData().build().node().nodeId()).isEqualTo(1);
+        assertThat(Settings.builder().temporaryData().build().warnings()).isEmpty();
     }
 }

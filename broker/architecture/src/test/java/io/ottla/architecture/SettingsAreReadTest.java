@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * relies on this rule for the rest of the way.
  */
 class SettingsAreReadTest {
-    private static final String ROOTS = ".*\\.(\\w*Settings|GroupTiming|ShareLimits|QuotaWindow|TokenRules)";
+    private static final String ROOTS = ".*\\.(\\w*Settings|NodeConfig|GroupTiming|ShareLimits|QuotaWindow|TokenRules)";
 
     @Test
     void eachComponentIsRead() {
@@ -27,7 +27,9 @@ class SettingsAreReadTest {
                 .filter(type -> type.getName().matches(ROOTS) && !type.isAnnotatedWith(Deprecated.class))
                 .forEach(root -> addWithParts(root, records));
 
-        assertThat(records).extracting(JavaClass::getSimpleName).contains("Settings", "TopicSettings", "SegmentConfig");
+        assertThat(records)
+                .extracting(JavaClass::getSimpleName)
+                .contains("NodeConfig", "TopicSettings", "SegmentConfig");
         assertThat(records.stream()
                         .flatMap(SettingsAreReadTest::componentsOf)
                         .filter(component -> !isRead(component))

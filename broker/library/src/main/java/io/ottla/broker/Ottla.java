@@ -1,7 +1,9 @@
 package io.ottla.broker;
 
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.SettingsBridge;
 import io.ottla.broker.config.TestListener;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.node.NodeStart;
@@ -66,11 +68,12 @@ public final class Ottla implements AutoCloseable {
      * @throws BrokerStartException when it cannot start; nothing is left running then
      */
     public static Ottla start(Settings settings, Consumer<Throwable> onFatal) {
-        if (settings.configs().given().containsKey(TestListener.KEY)) {
-            return TestedBrokers.startAlone(settings, onFatal);
+        NodeConfig config = SettingsBridge.unwrap(settings);
+        if (config.configs().given().containsKey(TestListener.KEY)) {
+            return TestedBrokers.startAlone(config, onFatal);
         }
-        settings.warnings().forEach(LOG::warn);
-        RunningBroker only = NodeStart.start(settings, onFatal);
+        config.warnings().forEach(LOG::warn);
+        RunningBroker only = NodeStart.start(config, onFatal);
         return new Ottla(() -> only, Optional.empty(), only::close);
     }
 

@@ -1,6 +1,6 @@
 package io.ottla.broker;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.testing.bed.FixedMember;
 import io.ottla.broker.testing.bed.Testbed;
 import io.ottla.broker.testing.run.TestedNode;
@@ -17,7 +17,7 @@ public final class TestedBrokers {
     }
 
     /** Starts a broker with {@code ottla.test.listener}. */
-    static Ottla startAlone(Settings settings, Consumer<Throwable> onFatal) {
+    static Ottla startAlone(NodeConfig settings, Consumer<Throwable> onFatal) {
         Testbed testbed = new Testbed();
         FixedMember member = new FixedMember(testbed, settings, onFatal);
         try {

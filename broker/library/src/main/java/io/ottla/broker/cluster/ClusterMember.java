@@ -3,7 +3,7 @@ package io.ottla.broker.cluster;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.TestedBrokers;
 import io.ottla.broker.config.Endpoint;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.testing.bed.Testbed;
 import io.ottla.broker.testing.run.Member;
 import io.ottla.broker.testing.run.TestedNode;
@@ -24,7 +24,7 @@ final class ClusterMember implements Member {
 
     private final Testbed testbed;
     private final int id;
-    private final IntFunction<Settings.Builder> settings;
+    private final IntFunction<NodeConfig.Builder> settings;
 
     /** The port for clients. 0 if the first start may choose any. */
     private int port;
@@ -49,7 +49,7 @@ final class ClusterMember implements Member {
             int id,
             int port,
             Optional<HeldPort> controllerPort,
-            IntFunction<Settings.Builder> settings) {
+            IntFunction<NodeConfig.Builder> settings) {
         this.testbed = testbed;
         this.id = id;
         this.port = port;
@@ -77,7 +77,7 @@ final class ClusterMember implements Member {
             port = holdAny();
         }
         // Wrong settings are refused here, while the ports are still reserved.
-        Settings checked = withLastingRegistry(settings.apply(port));
+        NodeConfig checked = withLastingRegistry(settings.apply(port));
         if (!HeldPort.CAN_BE_SERVED) {
             // On this system, a broker cannot listen at a reserved port.
             releasePorts();
@@ -90,8 +90,8 @@ final class ClusterMember implements Member {
     }
 
     /** Replaces a schema registry's port 0 by one that stays the same over restarts. */
-    private Settings withLastingRegistry(Settings.Builder builder) {
-        Settings wanted = builder.build();
+    private NodeConfig withLastingRegistry(NodeConfig.Builder builder) {
+        NodeConfig wanted = builder.build();
         Optional<Endpoint> registry = wanted.schemasListener().filter(address -> address.port() == 0);
         if (registry.isEmpty()) {
             return wanted;

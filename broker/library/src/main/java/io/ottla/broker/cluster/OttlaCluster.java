@@ -4,9 +4,11 @@ import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.ClusterListeners;
 import io.ottla.broker.config.GivenKeys;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.RequiredJava;
 import io.ottla.broker.config.SafeDefaults;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.SettingsBridge;
 import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.broker.testing.OttlaControl;
 import io.ottla.broker.testing.bed.Testbed;
@@ -130,7 +132,7 @@ public final class OttlaCluster implements AutoCloseable {
         members.add(new ClusterMember(testbed, 1, wantedPort, Optional.empty(), port -> {
             Settings.Builder builder = withKafkasDefaults().listen("localhost", port);
             settings.accept(1, builder);
-            return builder.data(folder);
+            return SettingsBridge.unwrap(builder).data(folder);
         }));
     }
 
@@ -151,8 +153,9 @@ public final class OttlaCluster implements AutoCloseable {
                         .set("controller.quorum.election.timeout.ms", ELECTION_MS)
                         .set("min.insync.replicas", Integer.toString(Math.max(1, replicas - 1)));
                 settings.accept(nodeId, builder);
-                ClusterListeners.assign(builder, port, controllerPort);
-                return builder.given(GivenKeys.of(Map.of("node.id", Integer.toString(nodeId))))
+                NodeConfig.Builder keys = SettingsBridge.unwrap(builder);
+                ClusterListeners.assign(keys, port, controllerPort);
+                return keys.given(GivenKeys.of(Map.of("node.id", Integer.toString(nodeId))))
                         .set("controller.quorum.voters", voters)
                         .newClusterId(clusterId)
                         .data(folder.resolve("broker-" + nodeId));

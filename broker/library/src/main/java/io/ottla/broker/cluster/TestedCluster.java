@@ -1,6 +1,6 @@
 package io.ottla.broker.cluster;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.testing.bed.FixedMember;
 import io.ottla.broker.testing.bed.Testbed;
 import java.util.List;
@@ -12,7 +12,7 @@ public final class TestedCluster implements AutoCloseable {
     private final List<FixedMember> members;
 
     /** Starts the nodes, and returns when all serve clients. After a failure, nothing is left running. */
-    public TestedCluster(List<Settings> nodes, Consumer<Throwable> onFatal) {
+    public TestedCluster(List<NodeConfig> nodes, Consumer<Throwable> onFatal) {
         members = nodes.stream()
                 .map(settings -> new FixedMember(testbed, settings, onFatal))
                 .toList();

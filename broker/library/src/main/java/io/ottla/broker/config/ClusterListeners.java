@@ -26,7 +26,7 @@ public final class ClusterListeners {
      *
      * @param port the port of the listener for clients. Further listeners take any free ports
      */
-    public static void assign(Settings.Builder builder, int port, int controllerPort) {
+    public static void assign(NodeConfig.Builder builder, int port, int controllerPort) {
         List<String> ofControllers = names(builder, "controller.listener.names");
         String controller = ofControllers.isEmpty() ? "CONTROLLER" : ofControllers.getFirst();
         List<String> given = names(builder, "listeners").stream()
@@ -53,7 +53,7 @@ public final class ClusterListeners {
     }
 
     /** Completes the given protocols. A listener without one is plain, unless it is named after a protocol. */
-    private static String protocols(Settings.Builder builder, List<String> listeners) {
+    private static String protocols(NodeConfig.Builder builder, List<String> listeners) {
         List<String> entries = new ArrayList<>(entries(builder, PROTOCOLS));
         List<String> known = names(builder, PROTOCOLS);
         for (String name : listeners) {
@@ -65,14 +65,14 @@ public final class ClusterListeners {
     }
 
     /** Returns the listeners' names in a list such as {@code A://host:1,B://host:2} or {@code A:SSL,B:SSL}. */
-    private static List<String> names(Settings.Builder builder, String key) {
+    private static List<String> names(NodeConfig.Builder builder, String key) {
         return entries(builder, key).stream()
                 .map(entry -> ListenerReader.normalised(entry.split(":", 2)[0]))
                 .distinct()
                 .toList();
     }
 
-    private static List<String> entries(Settings.Builder builder, String key) {
+    private static List<String> entries(NodeConfig.Builder builder, String key) {
         return Stream.of(builder.get(key).orElse("").split(",", -1))
                 .filter(entry -> !entry.isBlank())
                 .toList();

@@ -18,12 +18,12 @@ public final class DroppedKeys {
             + "|(listeners|advertised\\.listeners|listener\\.security\\.protocol\\.map)=.*";
 
     private final GivenKeys dropped;
-    private final Settings settings;
+    private final NodeConfig settings;
     private final Map<String, String> used;
     private final ListenerReader listeners;
 
     /** @param dropped the keys of the file that neither apply nor are set by another source */
-    public DroppedKeys(GivenKeys dropped, Settings settings) {
+    public DroppedKeys(GivenKeys dropped, NodeConfig settings) {
         this.dropped = dropped;
         this.settings = settings;
         this.used = settings.configs().given();

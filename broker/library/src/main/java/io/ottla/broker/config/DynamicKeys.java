@@ -61,7 +61,7 @@ public final class DynamicKeys {
                 || STATE.matcher(key).matches();
     }
 
-    private static boolean isFollowedBy(Settings node, String key) {
+    private static boolean isFollowedBy(NodeConfig node, String key) {
         Matcher ofListener = OF_LISTENER.matcher(key);
         if (!ofListener.matches()) {
             return node.node().isBroker()
@@ -87,7 +87,7 @@ public final class DynamicKeys {
      *
      * @param current the node's configuration with its dynamic values
      */
-    public static List<String> ignored(Settings node, BrokerConfigs current) {
+    public static List<String> ignored(NodeConfig node, BrokerConfigs current) {
         Set<String> keys = new TreeSet<>(current.dynamicOfThis().keySet());
         if (node.node().isBroker()) {
             keys.addAll(current.dynamicOfAll().keySet());

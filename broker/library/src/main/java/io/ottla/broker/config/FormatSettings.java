@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * The settings that are needed to format the data folders. Some errors in other settings are found only when the node
- * starts and reads {@link Settings}. Immutable.
+ * starts and reads {@link NodeConfig}. Immutable.
  *
  * @param hasNodeId whether {@code node.id} or {@code broker.id} is set; {@code nodeId} is 1 otherwise
  * @param isController whether {@code process.roles} has the role of a controller

@@ -8,7 +8,7 @@ public record HeartbeatSettings(int intervalMs, boolean wantsShortSession) {
     /** The longest interval that is safe with a short session. */
     private static final int FREQUENT_MS = 500;
 
-    public static HeartbeatSettings of(Settings settings) {
+    public static HeartbeatSettings of(NodeConfig settings) {
         int intervalMs = settings.controller().brokerHeartbeatIntervalMs();
         if (!settings.controller().quorum().isOpen() || !allowsShortSessions(settings)) {
             return new HeartbeatSettings(intervalMs, false);
@@ -19,7 +19,7 @@ public record HeartbeatSettings(int intervalMs, boolean wantsShortSession) {
     }
 
     /** False if the settings name the length of a session. */
-    public static boolean allowsShortSessions(Settings settings) {
+    public static boolean allowsShortSessions(NodeConfig settings) {
         return !settings.configs().given().containsKey("broker.session.timeout.ms");
     }
 }

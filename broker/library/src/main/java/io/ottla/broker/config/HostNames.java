@@ -12,7 +12,7 @@ public final class HostNames {
     private HostNames() {}
 
     /** @param server the address that one of them listens on */
-    public static KnownHosts of(Settings settings, Endpoint server) {
+    public static KnownHosts of(NodeConfig settings, Endpoint server) {
         return new KnownHosts(
                 settings.network().hostNames(server), further(settings.configs().given()));
     }

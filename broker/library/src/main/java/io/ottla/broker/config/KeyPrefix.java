@@ -57,7 +57,8 @@ public final class KeyPrefix {
      * @param warn gets a line with the choice, if there was one
      * @throws IOException when the store does not tell; the message says how to write the prefix clearly
      */
-    public static TierSettings settle(Settings settings, ObjectStore store, Consumer<String> warn) throws IOException {
+    public static TierSettings settle(NodeConfig settings, ObjectStore store, Consumer<String> warn)
+            throws IOException {
         Map<String, String> given = settings.configs().given();
         if (!given.containsKey(TierKeys.CLEANED_PREFIX)) {
             return with(settings, given.getOrDefault(TierKeys.PREFIX, ""));
@@ -72,7 +73,7 @@ public final class KeyPrefix {
      *
      * @throws IOException when both readings have segments
      */
-    public static Opened open(Settings settings, ObjectStore store, Consumer<String> warn) throws IOException {
+    public static Opened open(NodeConfig settings, ObjectStore store, Consumer<String> warn) throws IOException {
         Map<String, String> given = settings.configs().given();
         if (!given.containsKey(TierKeys.CLEANED_PREFIX)) {
             return new Opened(settle(settings, store, warn), store);
@@ -89,7 +90,7 @@ public final class KeyPrefix {
         return new Opened(with(settings, readings.literal), new UnsettledStore(store, readings.literal, readings));
     }
 
-    private static TierSettings with(Settings settings, String prefix) {
+    private static TierSettings with(NodeConfig settings, String prefix) {
         Map<String, String> given = new LinkedHashMap<>(settings.configs().given());
         given.put(TierKeys.PREFIX, prefix);
         return new TierReader(given).read(settings.configs().values());

@@ -10,7 +10,7 @@ import java.util.Map;
  * @param brokerListener the listener between brokers. Empty on a node that is no broker, unless its settings name it
  */
 public record PortWatchSettings(boolean isEnabled, String brokerListener) {
-    public static PortWatchSettings of(Settings settings) {
+    public static PortWatchSettings of(NodeConfig settings) {
         Map<String, String> given = settings.configs().given();
         String named = given.getOrDefault(
                 "inter.broker.listener.name", given.getOrDefault("security.inter.broker.protocol", ""));

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
-/** Reads what a broker adds to its cluster at the start. Loaded only if {@link Settings#declaresResources}. */
+/** Reads what a broker adds to its cluster at the start. Loaded only if {@link NodeConfig#declaresResources}. */
 public final class ProvisionSettings {
     /** The place of the topics from this variable. Old Compose files may carry it unnoticed, so it stops no start. */
     public static final String VARIABLE = "KAFKA_CREATE_TOPICS";
@@ -52,7 +52,7 @@ public final class ProvisionSettings {
     }
 
     /** Reads the files again. Their warnings are among those of the settings. */
-    public static Declared of(Settings settings) {
+    public static Declared of(NodeConfig settings) {
         return read(settings.configs().given(), settings.controller().quorum(), warning -> {});
     }
 

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Turns keys and values into {@link Settings}, or throws an exception that says in one line what is wrong. Each
+ * Turns keys and values into {@link NodeConfig}, or throws an exception that says in one line what is wrong. Each
  * record reads its own keys; this class checks the values first, and assembles the records.
  */
 final class SettingsReader {
@@ -52,7 +52,7 @@ final class SettingsReader {
     }
 
     /** @param given the keys of all sources, without variables of config providers */
-    static Settings read(GivenKeys given, boolean temporaryData) {
+    static NodeConfig read(GivenKeys given, boolean temporaryData) {
         NodeKeys keys = new NodeKeys(
                 checked(given.values()),
                 given.places(),
@@ -178,7 +178,7 @@ final class SettingsReader {
         }
     }
 
-    private Settings settings(
+    private NodeConfig settings(
             Optional<String> newClusterId, List<NodeSettings.NewUser> newUsers, boolean temporaryData) {
         Map<String, String> given = configs.given();
         NodeSettings node = NodeSettings.of(values, newClusterId, newUsers);
@@ -218,7 +218,7 @@ final class SettingsReader {
         GuardSettings transactionGuards = GuardSettings.of(values);
         // Comes last. An error after this line could leave a temporary folder behind.
         StorageSettings storage = StorageSettings.of(values, given, temporaryData);
-        return new Settings(
+        return new NodeConfig(
                 node,
                 network,
                 metricsListener,

@@ -16,7 +16,7 @@ public final class TestListener {
 
     private TestListener() {}
 
-    public static Optional<Endpoint> of(Settings settings) {
+    public static Optional<Endpoint> of(NodeConfig settings) {
         return Optional.ofNullable(settings.configs().given().get(KEY)).map(TestListener::address);
     }
 
@@ -59,7 +59,7 @@ public final class TestListener {
     }
 
     /** The same settings, with other advertised addresses for the named listeners. */
-    public static Settings advertising(Settings old, Map<String, Endpoint> addresses) {
+    public static NodeConfig advertising(NodeConfig old, Map<String, Endpoint> addresses) {
         if (addresses.isEmpty()) {
             return old;
         }
@@ -72,7 +72,7 @@ public final class TestListener {
                         one.security(),
                         Optional.ofNullable(addresses.get(one.name())).or(one::advertised)))
                 .toList();
-        return new Settings(
+        return new NodeConfig(
                 old.node(),
                 new NetworkSettings(
                         listeners,

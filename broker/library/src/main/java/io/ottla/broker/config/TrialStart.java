@@ -45,7 +45,7 @@ public record TrialStart(List<Refused> refusals, List<Ignored> ignored, List<Str
     public static TrialStart ofFile(GivenKeys file) {
         return of(file, values -> {
             // Without places, a refusal keeps its key.
-            Settings settings = Settings.builder(new GivenKeys(
+            NodeConfig settings = NodeConfig.builder(new GivenKeys(
                             values,
                             Map.of(),
                             file.newClusterId(),

@@ -1,6 +1,6 @@
 package io.ottla.broker.node;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.Authorizer;
 import io.ottla.broker.security.acl.AclAuthorizer;
@@ -14,17 +14,17 @@ import java.util.Optional;
 public final class Authorizers {
     private Authorizers() {}
 
-    static Authorizer of(Settings settings, Controller controller, Optional<PluginWiring> plugins) {
+    static Authorizer of(NodeConfig settings, Controller controller, Optional<PluginWiring> plugins) {
         Authorizer builtIn = builtIn(settings, controller);
         return new LetterAuthorizer(plugins.isPresent() ? plugins.get().around(builtIn) : builtIn, controller::image);
     }
 
     /** The rights of a node that asks itself. They reach no ACLs that a plug-in keeps. */
-    static Access ownAccess(Settings settings) {
+    static Access ownAccess(NodeConfig settings) {
         return AccessKeys.policy(settings.configs().given()).isPresent() ? Access.OWN : Access.UNLIMITED;
     }
 
-    private static Authorizer builtIn(Settings settings, Controller controller) {
+    private static Authorizer builtIn(NodeConfig settings, Controller controller) {
         Optional<AccessPolicy> policy = AccessKeys.policy(settings.configs().given());
         if (policy.isEmpty()) {
             return Authorizer.NONE;

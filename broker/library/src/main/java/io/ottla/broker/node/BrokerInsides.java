@@ -1,6 +1,6 @@
 package io.ottla.broker.node;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.runtime.Coordinators;
@@ -35,7 +35,8 @@ public record BrokerInsides(
      *
      * @param rigging returns the machine to use in place of the real one
      */
-    public static BrokerInsides start(Settings settings, UnaryOperator<Machine> rigging, Consumer<Throwable> onFatal) {
+    public static BrokerInsides start(
+            NodeConfig settings, UnaryOperator<Machine> rigging, Consumer<Throwable> onFatal) {
         return NodeStart.onRealMachine(
                 settings, onFatal, real -> of(new NodeStart(settings, rigging.apply(real), onFatal)));
     }

@@ -2,8 +2,8 @@ package io.ottla.broker.node;
 
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.FormatSettings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.NodeSettings;
-import io.ottla.broker.config.Settings;
 import io.ottla.broker.node.format.FirstUser;
 import io.ottla.broker.node.format.FirstVoters;
 import io.ottla.broker.node.format.FolderFormat;
@@ -35,7 +35,7 @@ final class ClusterFolder {
      * Formatting it could create a second cluster.
      */
     static void format(Node node) throws DataFolderException, IOException {
-        Settings settings = node.settings();
+        NodeConfig settings = node.settings();
         Path folder = settings.storage().metadataLogDir();
         boolean knowsVoters = isStaticVoter(settings) || !settings.node().isController();
         if (settings.node().newClusterId().isEmpty() || !knowsVoters) {
@@ -51,7 +51,7 @@ final class ClusterFolder {
 
     /** Formats the folders of a single node with its first users, if all of them are empty. */
     static void formatForUsers(Node node) throws DataFolderException, IOException {
-        Settings settings = node.settings();
+        NodeConfig settings = node.settings();
         boolean isNew = FoundFolders.isEmpty(node.disk(), settings.storage().metadataLogDir());
         for (Path folder : settings.storage().logDirs()) {
             isNew &= FoundFolders.isEmpty(node.disk(), folder);
@@ -69,7 +69,7 @@ final class ClusterFolder {
     }
 
     /** Names the first users that the cluster lacks. It may be older than the settings, or they may have been deleted. */
-    static void warnOfMissingUsers(Settings settings, SecurityImage stored) {
+    static void warnOfMissingUsers(NodeConfig settings, SecurityImage stored) {
         for (NodeSettings.NewUser user : settings.node().newUsers()) {
             String name = user.credentials().user();
             if (!stored.scram()
@@ -84,7 +84,7 @@ final class ClusterFolder {
     }
 
     private static void write(Node node, String clusterId, FirstVoters voters) throws DataFolderException, IOException {
-        Settings settings = node.settings();
+        NodeConfig settings = node.settings();
         List<FirstUser> users = settings.node().newUsers().stream()
                 .map(user -> FirstUser.of(user, node.random()))
                 .toList();
@@ -94,12 +94,12 @@ final class ClusterFolder {
                 .run(node.disk(), node.clockMs().getAsLong(), LOG::info);
     }
 
-    private static boolean isStaticVoter(Settings settings) {
+    private static boolean isStaticVoter(NodeConfig settings) {
         return settings.node().isController()
                 && !settings.controller().quorum().voters().isEmpty();
     }
 
-    private static FormatSettings formatSettings(Settings settings) {
+    private static FormatSettings formatSettings(NodeConfig settings) {
         ListenerEndpoint own = ControllerSetup.listeners(settings, List.of()).getFirst();
         return new FormatSettings(
                 settings.node().nodeId(),

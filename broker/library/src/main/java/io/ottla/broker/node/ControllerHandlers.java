@@ -7,7 +7,7 @@ import io.ottla.broker.api.control.EnvelopeHandler;
 import io.ottla.broker.api.discovery.ApiVersionsHandler;
 import io.ottla.broker.api.discovery.DiscoveryHandlers;
 import io.ottla.broker.api.quorum.QuorumHandlers;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.provider.ForbiddenProvider;
 import io.ottla.broker.control.quorum.InboundRequests;
 import io.ottla.broker.dispatch.ApiHandler;
@@ -23,7 +23,11 @@ final class ControllerHandlers {
     private ControllerHandlers() {}
 
     static HandlerTable table(
-            Settings settings, Controller controller, InboundRequests quorum, MutationQuotas mutations, long process) {
+            NodeConfig settings,
+            Controller controller,
+            InboundRequests quorum,
+            MutationQuotas mutations,
+            long process) {
         ConfigOfThisBroker ownConfig = new ConfigOfThisBroker(
                 settings.node().nodeId(),
                 settings.configs(),
@@ -46,7 +50,7 @@ final class ControllerHandlers {
     }
 
     /** The handlers that add and remove voters. Brokers offer these APIs, too. */
-    static List<ApiHandler<?, ?>> forVoters(Settings settings, InboundRequests quorum) {
+    static List<ApiHandler<?, ?>> forVoters(NodeConfig settings, InboundRequests quorum) {
         return QuorumHandlers.forVoters(quorum, settings.controller().quorum().listenerName());
     }
 }

@@ -3,9 +3,9 @@ package io.ottla.broker.node;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.HeartbeatSettings;
 import io.ottla.broker.config.Listener;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.QuorumSettings;
 import io.ottla.broker.config.SecurityProtocol;
-import io.ottla.broker.config.Settings;
 import io.ottla.broker.net.BoundListener;
 import io.ottla.controller.ControllerSettings;
 import io.ottla.controller.configdef.DelegationTokenKeys;
@@ -24,7 +24,7 @@ final class ControllerSetup {
     private ControllerSetup() {}
 
     /** @param bound the open controller listeners, with their actual ports */
-    static ControllerSettings settings(Settings settings, LogDirs dirs, List<BoundListener> bound) {
+    static ControllerSettings settings(NodeConfig settings, LogDirs dirs, List<BoundListener> bound) {
         var controller = settings.controller();
         return new ControllerSettings(
                 settings.node().nodeId(),
@@ -52,7 +52,7 @@ final class ControllerSetup {
                 new ControllerSettings.Elections(controller.preferredElectionMs(), controller.uncleanElectionMs()));
     }
 
-    static DecisionRules rules(Settings settings, StateBudget budget) {
+    static DecisionRules rules(NodeConfig settings, StateBudget budget) {
         return new DecisionRules(
                 settings.node().nodeId(),
                 settings.node().isBroker(),
@@ -66,7 +66,7 @@ final class ControllerSetup {
                 new MetadataBudget(settings.node().nodeId(), budget));
     }
 
-    static List<ListenerEndpoint> listeners(Settings settings, List<BoundListener> bound) {
+    static List<ListenerEndpoint> listeners(NodeConfig settings, List<BoundListener> bound) {
         List<ListenerEndpoint> listeners = settings.network().controllerListeners().stream()
                 .map(listener -> endpoint(listener, settings, bound))
                 .toList();
@@ -74,13 +74,13 @@ final class ControllerSetup {
     }
 
     /** Stands for the controller's address when no controller listener is set. Nothing connects to it. */
-    private static ListenerEndpoint unreachable(Settings settings) {
+    private static ListenerEndpoint unreachable(NodeConfig settings) {
         return new ListenerEndpoint(
                 settings.controller().quorum().listenerName(), "localhost", 9093, SecurityProtocol.PLAINTEXT.id());
     }
 
     /** The address at which the other nodes reach a listener. */
-    private static ListenerEndpoint endpoint(Listener listener, Settings settings, List<BoundListener> bound) {
+    private static ListenerEndpoint endpoint(Listener listener, NodeConfig settings, List<BoundListener> bound) {
         Endpoint address = listener.advertised().orElseGet(() -> unadvertised(listener, settings));
         int port = address.port();
         for (BoundListener open : bound) {
@@ -99,7 +99,7 @@ final class ControllerSetup {
      * The address of a listener that advertises none. If it is bound to every address, this node's entry in {@code
      * controller.quorum.voters} comes before the machine's name, as in Kafka: the other nodes are known to reach it.
      */
-    private static Endpoint unadvertised(Listener listener, Settings settings) {
+    private static Endpoint unadvertised(Listener listener, NodeConfig settings) {
         if (!listener.host().isEmpty()) {
             return new Endpoint(listener.host(), listener.port());
         }

@@ -1,7 +1,7 @@
 package io.ottla.broker.node;
 
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.QuorumSettings;
-import io.ottla.broker.config.Settings;
 import io.ottla.controller.decide.Ids;
 import io.ottla.controller.driver.MetadataCheck;
 import io.ottla.controller.driver.TieredTopics;
@@ -27,7 +27,7 @@ final class DataFolderOpening {
     private DataFolderOpening() {}
 
     static LogDirs open(Node node) throws DataFolderException, IOException {
-        Settings settings = node.settings();
+        NodeConfig settings = node.settings();
         Disk disk = node.disk();
         RandomGenerator random = node.random();
         int nodeId = node.id();
@@ -91,7 +91,7 @@ final class DataFolderOpening {
         }
     }
 
-    private static MetadataCheck.Others others(Settings settings, Disk disk) throws IOException {
+    private static MetadataCheck.Others others(NodeConfig settings, Disk disk) throws IOException {
         if (!settings.node().isController()) {
             return MetadataCheck.Others.CONTROLLERS;
         }

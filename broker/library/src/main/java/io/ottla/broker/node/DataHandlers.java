@@ -5,7 +5,7 @@ import io.ottla.broker.api.log.LogHandlers;
 import io.ottla.broker.api.produce.ProduceHandler;
 import io.ottla.broker.api.produce.SchemaSource;
 import io.ottla.broker.config.BrokerSettings;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.coordinator.guard.TransactionGuards;
 import io.ottla.broker.data.fetchsession.FetchSessionCache;
 import io.ottla.broker.data.logs.PartitionService;
@@ -25,7 +25,7 @@ record DataHandlers(PartitionService service, TransactionGuards guards, ClientQu
      *
      * @param random draws the ids of fetch sessions; must be safe for use by several threads
      */
-    List<ApiHandler<?, ?>> create(Settings settings, RandomGenerator random, StateBudget budget) {
+    List<ApiHandler<?, ?>> create(NodeConfig settings, RandomGenerator random, StateBudget budget) {
         Partitions partitions = service.partitions();
         ClusterViews views = service.views();
         BrokerSettings broker = settings.broker();

@@ -3,7 +3,7 @@ package io.ottla.broker.node;
 import io.ottla.broker.api.group.GroupHandlers;
 import io.ottla.broker.api.group.GroupRequests;
 import io.ottla.broker.api.streams.StreamsHandlers;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
 import io.ottla.broker.coordinator.group.consumer.change.TopicSearch;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
@@ -45,7 +45,7 @@ final class GroupWiring implements BrokerPart {
         Threads.Worker matching = node.threads().startWorker("regex");
         node.parts().add("The matching of regular expressions", matching.end()::run);
         regexes = new RegexQueue(matching.tasks());
-        Settings settings = node.settings();
+        NodeConfig settings = node.settings();
         coordinators = new Coordinators<>(
                 new GroupCoordinatorKind(
                         settings.groups(),

@@ -10,7 +10,7 @@ import io.ottla.broker.api.discovery.NodeAddresses;
 import io.ottla.broker.api.quorum.QuorumHandlers;
 import io.ottla.broker.api.security.SecurityHandlers;
 import io.ottla.broker.api.topic.TopicHandlers;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.config.provider.ForbiddenProvider;
 import io.ottla.broker.control.link.BrokerCommands;
@@ -48,7 +48,7 @@ import java.util.function.Supplier;
  * the thread that starts the broker.
  */
 final class Handlers {
-    private final Settings settings;
+    private final NodeConfig settings;
     private final Controller controller;
     private final BrokerCommands commands;
     private final Optional<TlsEndpoints> tls;
@@ -62,7 +62,7 @@ final class Handlers {
      * @param tls checks changes to keys and certificates; empty if no listener uses TLS
      */
     Handlers(
-            Settings settings,
+            NodeConfig settings,
             Controller controller,
             BrokerCommands commands,
             Optional<TlsEndpoints> tls,
@@ -82,7 +82,7 @@ final class Handlers {
 
     /** The handlers that brokers and controllers have in common. */
     static List<ApiHandler<?, ?>> ofEveryNode(
-            Settings settings, Controller controller, ConfigOfThisBroker ownConfig, MutationQuotas mutations) {
+            NodeConfig settings, Controller controller, ConfigOfThisBroker ownConfig, MutationQuotas mutations) {
         List<ApiHandler<?, ?>> handlers = new ArrayList<>();
         handlers.addAll(TopicHandlers.of(
                 controller, mutations, ownConfig::now, settings.broker().deleteTopics()));
@@ -148,11 +148,11 @@ final class Handlers {
     }
 
     /** The default for replicas counts too, since brokers that are no voters may not all have registered yet. */
-    static int brokersForSchemas(Settings settings, Controller controller) {
+    static int brokersForSchemas(NodeConfig settings, Controller controller) {
         return Math.max(settings.configs().values().intValue("default.replication.factor"), brokers(controller));
     }
 
-    static CoordinatorTopics coordinatorTopics(Settings settings, Controller controller, BrokerCommands commands) {
+    static CoordinatorTopics coordinatorTopics(NodeConfig settings, Controller controller, BrokerCommands commands) {
         TopicCreator creator = commands::createTopics;
         IntSupplier brokers = () -> brokers(controller);
         GroupCoordinatorSettings groups = settings.groups();

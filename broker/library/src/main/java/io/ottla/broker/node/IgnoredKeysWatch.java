@@ -1,7 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.config.DynamicKeys;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.text.LogText;
 import io.ottla.controller.ImageListener;
@@ -27,10 +27,10 @@ import org.slf4j.LoggerFactory;
 final class IgnoredKeysWatch implements BrokerPart, ImageListener {
     private static final Logger LOG = LoggerFactory.getLogger(IgnoredKeysWatch.class);
 
-    private final Settings settings;
+    private final NodeConfig settings;
     private volatile List<String> ofBroker = List.of();
 
-    IgnoredKeysWatch(Settings settings) {
+    IgnoredKeysWatch(NodeConfig settings) {
         this.settings = settings;
     }
 

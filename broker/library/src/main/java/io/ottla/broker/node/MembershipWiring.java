@@ -2,7 +2,7 @@ package io.ottla.broker.node;
 
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.config.HeartbeatSettings;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.control.membership.DirectoryReports;
 import io.ottla.broker.control.membership.Introduction;
 import io.ottla.broker.control.membership.Membership;
@@ -34,7 +34,7 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
     private static final int VOTERS_INTERVAL_MS = 100;
 
     private final Node node;
-    private final Settings settings;
+    private final NodeConfig settings;
     private final NetworkWiring network;
     private final RegisteredDirs registered;
 

@@ -5,7 +5,7 @@ import io.ottla.broker.api.discovery.AutoCreation;
 import io.ottla.broker.api.discovery.OwnQuestion;
 import io.ottla.broker.config.ForeignClasses;
 import io.ottla.broker.config.MirrorSettings;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.dispatch.HandlerTable;
@@ -73,7 +73,7 @@ final class MirrorWiring implements BrokerPart {
                         network.fetchMemory().fresh()));
     }
 
-    static AutoCreation.Reservation chosenNames(Settings settings, Supplier<ClusterImage> images) {
+    static AutoCreation.Reservation chosenNames(NodeConfig settings, Supplier<ClusterImage> images) {
         List<String> sources = MirrorSettings.of(settings.configs().given()).stream()
                 .map(MirrorSettings::name)
                 .toList();

@@ -3,7 +3,7 @@ package io.ottla.broker.node;
 import io.ottla.broker.api.discovery.NodeAddresses;
 import io.ottla.broker.config.ConnectionLimits;
 import io.ottla.broker.config.Endpoint;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.dispatch.Authorizer;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.dispatch.RequestQuota;
@@ -42,7 +42,7 @@ final class NetworkWiring implements BrokerPart {
 
     private final AtomicInteger busySets = new AtomicInteger();
     private final Node node;
-    private final Settings settings;
+    private final NodeConfig settings;
     private final Optional<TlsEndpoints> tls;
     private final Optional<PluginWiring> plugins;
     private final ClientAddresses addresses;

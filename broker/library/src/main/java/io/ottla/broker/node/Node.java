@@ -1,7 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.BrokerStartException;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.node.machine.Machine;
@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
  * @param progress the progress of the start; safe for use by several threads
  */
 record Node(
-        Settings settings,
+        NodeConfig settings,
         Machine machine,
         Consumer<Throwable> onFatal,
         MetricsRegistry metrics,

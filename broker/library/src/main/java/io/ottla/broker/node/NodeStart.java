@@ -5,8 +5,8 @@ import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.ForeignClasses;
 import io.ottla.broker.config.HostNames;
 import io.ottla.broker.config.Listener;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.Security;
-import io.ottla.broker.config.Settings;
 import io.ottla.broker.control.membership.Membership;
 import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.metrics.MetricsRegistry;
@@ -65,7 +65,7 @@ public final class NodeStart {
     private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
 
     private final Node node;
-    private final Settings settings;
+    private final NodeConfig settings;
 
     /** The topics that this node knew when it last stopped. */
     private TopicsImage beforeStop = TopicsImage.EMPTY;
@@ -92,7 +92,7 @@ public final class NodeStart {
     /** Empty if the settings name no plug-in. */
     private Optional<PluginWiring> plugins = Optional.empty();
 
-    NodeStart(Settings settings, Machine machine, Consumer<Throwable> onFatal) {
+    NodeStart(NodeConfig settings, Machine machine, Consumer<Throwable> onFatal) {
         MetricsRegistry metrics = new MetricsRegistry();
         StateBudget budget = BudgetMetrics.publishedBudget(settings.stateBytesMax(), metrics);
         this.node = new Node(
@@ -108,11 +108,11 @@ public final class NodeStart {
         this.settings = settings;
     }
 
-    public static RunningBroker start(Settings settings, Consumer<Throwable> onFatal) {
+    public static RunningBroker start(NodeConfig settings, Consumer<Throwable> onFatal) {
         return onRealMachine(settings, onFatal, real -> new NodeStart(settings, real, onFatal).start());
     }
 
-    static <T> T onRealMachine(Settings settings, Consumer<Throwable> onFatal, Function<Machine, T> start) {
+    static <T> T onRealMachine(NodeConfig settings, Consumer<Throwable> onFatal, Function<Machine, T> start) {
         try {
             for (Listener listener : settings.network().listeners()) {
                 if (listener.security() instanceof Security.Sasl) {

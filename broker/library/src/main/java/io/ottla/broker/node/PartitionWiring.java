@@ -1,7 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.BrokerStartException;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.StorageSettings;
 import io.ottla.broker.control.clock.ClockWatch;
 import io.ottla.broker.data.logs.LogEnvironments;
@@ -107,7 +107,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
         return disksRespond.getAsBoolean();
     }
 
-    private static ClusterView emptyView(Settings settings, Uuid incarnationId, String clusterId) {
+    private static ClusterView emptyView(NodeConfig settings, Uuid incarnationId, String clusterId) {
         // "true" means that a log refuses a batch whose transaction is not verified. If
         // transaction.partition.verification.enable is false, TransactionGuards tells the log that all are verified.
         ProducerSettings producers = new ProducerSettings(settings.storage().producerIdExpirationMs(), true);

@@ -2,9 +2,9 @@ package io.ottla.broker.node;
 
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.api.ResponseCosts;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.PortWatchSettings;
 import io.ottla.broker.config.QuorumSettings;
-import io.ottla.broker.config.Settings;
 import io.ottla.broker.control.link.ControllerLink;
 import io.ottla.broker.control.link.ControllerRegistrar;
 import io.ottla.broker.control.quorum.BrokerWatch;
@@ -76,7 +76,7 @@ final class QuorumEndpoint implements AutoCloseable {
     private static final QuorumInfo UNKNOWN =
             new QuorumInfo(OptionalInt.empty(), 0, OptionalLong.empty(), List.of(), List.of());
 
-    private final Settings settings;
+    private final NodeConfig settings;
     private final MutationQuotas mutations;
     private final Optional<PluginWiring> plugins;
     private final List<ListenAddress> wanted;

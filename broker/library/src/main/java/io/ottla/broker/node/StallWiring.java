@@ -1,6 +1,6 @@
 package io.ottla.broker.node;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.control.membership.HungDisks;
 import io.ottla.broker.control.membership.StallWatch;
 import io.ottla.broker.control.membership.StallWatch.Kind;
@@ -68,7 +68,7 @@ final class StallWiring implements BrokerPart, HungDisks.Broker {
     }
 
     /** Disks are watched if other brokers may take over, or if the metrics or the console can tell of a hang. */
-    static boolean isNeeded(Settings settings) {
+    static boolean isNeeded(NodeConfig settings) {
         return settings.controller().quorum().isOpen()
                 || settings.metricsListener().isPresent()
                 || settings.consoleListener().isPresent();

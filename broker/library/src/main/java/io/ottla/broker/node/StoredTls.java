@@ -1,7 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.config.Listener;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsException;
@@ -18,11 +18,11 @@ import io.ottla.controller.image.ImageDelta;
  * them. Until then, the node's own copy of the metadata counts if that copy demands more of clients than the file does.
  */
 final class StoredTls implements ImageListener {
-    private final Settings settings;
+    private final NodeConfig settings;
     private final TlsEndpoints tls;
     private boolean followsOwnCopy;
 
-    StoredTls(Settings settings, TlsEndpoints tls) {
+    StoredTls(NodeConfig settings, TlsEndpoints tls) {
         this.settings = settings;
         this.tls = tls;
     }

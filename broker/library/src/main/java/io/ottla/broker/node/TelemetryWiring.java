@@ -1,7 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.api.telemetry.TelemetryHandlers;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.LazyHandler;
 import io.ottla.broker.observe.prometheus.PageSection;
@@ -31,7 +31,7 @@ final class TelemetryWiring implements BrokerPart {
      * Java client that misses these APIs never asks again. So a broker that could show metrics always lists them, and a
      * later subscription reaches the clients that run already.
      */
-    static boolean hides(ApiKey key, Settings settings, Controller controller) {
+    static boolean hides(ApiKey key, NodeConfig settings, Controller controller) {
         return (key == ApiKey.GET_TELEMETRY_SUBSCRIPTIONS || key == ApiKey.PUSH_TELEMETRY)
                 && settings.metricsListener().isEmpty()
                 && !controller.image().configs().hasAny(ConfigResource.Type.CLIENT_METRICS);

@@ -1,8 +1,9 @@
 package io.ottla.broker.cluster;
 
 import io.ottla.broker.Ottla;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.PropertiesFile;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.SettingsBridge;
 import io.ottla.broker.dispatch.Calls;
 import io.ottla.broker.net.FrameClient;
 import io.ottla.broker.node.format.FirstUser;
@@ -71,14 +72,15 @@ final class ClusterNode implements AutoCloseable {
     }
 
     void start() {
-        running = Ottla.start(Settings.builder(PropertiesFile.read(config())).build());
+        running = Ottla.start(SettingsBridge.wrap(
+                NodeConfig.builder(PropertiesFile.read(config())).build()));
     }
 
     /** Starts without {@link #format}. The broker itself formats its empty data folder. */
     void startNew() {
-        running = Ottla.start(Settings.builder(PropertiesFile.read(config()))
+        running = Ottla.start(SettingsBridge.wrap(NodeConfig.builder(PropertiesFile.read(config()))
                 .newClusterId(CLUSTER)
-                .build());
+                .build()));
     }
 
     /** Asks the controller listener for the node that leads the quorum; -1 if there is none. */

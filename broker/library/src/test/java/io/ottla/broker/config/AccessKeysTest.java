@@ -12,14 +12,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the settings of the authorizer, which decides what each client may do. */
 class AccessKeysTest {
-    private static Settings.Builder withAuthorizer() {
-        return Settings.builder()
+    private static NodeConfig.Builder withAuthorizer() {
+        return NodeConfig.builder()
                 .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
     }
 
     @Test
     void superUsersAreSeparatedBySemicolonsSinceNamesHaveCommas() {
-        Settings settings = withAuthorizer()
+        NodeConfig settings = withAuthorizer()
                 .set("super.users", "User:CN=a,O=b; User:c;")
                 .set("allow.everyone.if.no.acl.found", "true")
                 .build();
@@ -31,13 +31,13 @@ class AccessKeysTest {
 
     @Test
     void withoutAnAuthorizerThereAreNoRules() {
-        assertThat(AccessKeys.policy(Settings.builder().build().configs().given()))
+        assertThat(AccessKeys.policy(NodeConfig.builder().build().configs().given()))
                 .isEmpty();
     }
 
     @Test
     void superUsersWithoutAnAuthorizerCauseAWarning() {
-        assertThat(Settings.builder().set("super.users", "User:a").build().warnings())
+        assertThat(NodeConfig.builder().set("super.users", "User:a").build().warnings())
                 .singleElement()
                 .asString()
                 .startsWith("super.users has no effect without authorizer.class.name");

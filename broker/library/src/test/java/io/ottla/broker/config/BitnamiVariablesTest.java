@@ -40,15 +40,15 @@ class BitnamiVariablesTest {
     }
 
     /** @param more variables as {@code NAME=value}, without {@code KAFKA_} */
-    private Settings settings(String protocol, String... more) {
+    private NodeConfig settings(String protocol, String... more) {
         variables.put(
                 "KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP",
                 "OUT_SIDE:?,INTERNAL:?,CONTROLLER:?".replace("?", protocol));
         Stream.of(more).map(line -> line.split("=", 2)).forEach(line -> variables.put("KAFKA_" + line[0], line[1]));
-        return Settings.builder(KafkaVariables.read(variables)).build();
+        return NodeConfig.builder(KafkaVariables.read(variables)).build();
     }
 
-    private static TlsSettings tls(Settings settings, String listener) {
+    private static TlsSettings tls(NodeConfig settings, String listener) {
         return settings.tls(settings.configs()).stream()
                 .filter(tls -> tls.listener().equals(listener))
                 .findFirst()
@@ -71,7 +71,8 @@ class BitnamiVariablesTest {
     @ParameterizedTest
     @CsvSource({"TLS_OUT_SIDE_CLIENT_AUTH=required", "CFG_LISTENER_NAME_OUT_SIDE_SSL_CLIENT_AUTH=\"required\""})
     void aListenerHasItsOwnRuleForCertificates(String variable) {
-        Settings settings = settings("SSL", "CFG_SSL_KEYSTORE_LOCATION=own.jks", "TLS_CLIENT_AUTH='none'\r", variable);
+        NodeConfig settings =
+                settings("SSL", "CFG_SSL_KEYSTORE_LOCATION=own.jks", "TLS_CLIENT_AUTH='none'\r", variable);
 
         assertThat(tls(settings, "OUT_SIDE").clientAuth()).isEqualTo(ClientAuth.REQUIRED);
         assertThat(tls(settings, "INTERNAL").clientAuth()).isEqualTo(ClientAuth.NONE);
@@ -102,7 +103,7 @@ class BitnamiVariablesTest {
 
     @Test
     void pemFilesAreReadAgain() throws IOException {
-        Settings settings = settings("SSL", "TLS_TYPE=PEM", "CERTIFICATE_PASSWORD=fern");
+        NodeConfig settings = settings("SSL", "TLS_TYPE=PEM", "CERTIFICATE_PASSWORD=fern");
         Files.writeString(mounted.resolve("certs/kafka.keystore.key"), "renewed");
 
         assertThat(tls(settings, "INTERNAL").keys())
@@ -119,7 +120,7 @@ class BitnamiVariablesTest {
     @Test
     void eachListenerGetsItsOwnUsers() throws IOException {
         Path file = Files.writeString(mounted.resolve("passwords"), "tulip;a\\n\"b\n");
-        Settings settings = settings(
+        NodeConfig settings = settings(
                 "SASL_PLAINTEXT",
                 "CLIENT_USERS=\"shop, bank\"",
                 "CLIENT_PASSWORDS_FILE=" + file,
@@ -141,7 +142,7 @@ class BitnamiVariablesTest {
 
     @Test
     void aControllerStoresTheUsersOfItsBrokers() {
-        Settings settings = settings(
+        NodeConfig settings = settings(
                 "PLAINTEXT",
                 "CFG_PROCESS_ROLES=controller",
                 "CFG_LISTENERS=CONTROLLER://:9093",
@@ -194,7 +195,7 @@ class BitnamiVariablesTest {
         String property = "java.security.auth.login.config";
         System.setProperty(property, mounted.resolve("kafka_jaas.conf").toString());
         try {
-            Settings settings = settings(
+            NodeConfig settings = settings(
                     "SASL_PLAINTEXT",
                     "CLIENT_USERS=shop",
                     "CLIENT_PASSWORDS=tulip",

@@ -27,7 +27,7 @@ class BucketSettingsTest {
 
     @Test
     void aSessionTokenReachesTheStore() {
-        Settings settings = Settings.builder()
+        NodeConfig settings = NodeConfig.builder()
                 .set(TierKeys.BUCKET, "logs")
                 .set(TierKeys.ACCESS_KEY, "id")
                 .set(TierKeys.SECRET_KEY, "secret")
@@ -48,8 +48,8 @@ class BucketSettingsTest {
                 .doesNotContain("hush");
     }
 
-    private static Settings with(String key, String value) {
-        return Settings.builder()
+    private static NodeConfig with(String key, String value) {
+        return NodeConfig.builder()
                 .set(TierKeys.BUCKET, "logs")
                 .set(TierKeys.STORAGE + key, value)
                 .build();

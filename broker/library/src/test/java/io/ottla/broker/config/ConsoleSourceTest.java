@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConsoleSourceTest {
 
     /** The listeners' names are A, B and so on. Other brokers connect to A. */
-    private static Settings.Builder settings(String... protocols) {
+    private static NodeConfig.Builder settings(String... protocols) {
         StringBuilder listeners = new StringBuilder();
         StringBuilder map = new StringBuilder();
         for (int index = 0; index < protocols.length; index++) {
@@ -20,7 +20,7 @@ class ConsoleSourceTest {
             listeners.append(separator).append(name).append("://localhost:").append(9092 + index);
             map.append(separator).append(name).append(':').append(protocols[index]);
         }
-        return Settings.builder()
+        return NodeConfig.builder()
                 .set("listeners", listeners.toString())
                 .set("listener.security.protocol.map", map.toString())
                 .set("inter.broker.listener.name", "A")
@@ -47,7 +47,7 @@ class ConsoleSourceTest {
 
     @Test
     void aListenerThatNeedsOnlyAPasswordComesFirst() {
-        Settings settings = settings("SASL_SSL", "SASL_PLAINTEXT", "PLAINTEXT")
+        NodeConfig settings = settings("SASL_SSL", "SASL_PLAINTEXT", "PLAINTEXT")
                 .set("listener.name.a.ssl.client.auth", "required")
                 .build();
         assertThat(settings.consoleSource().name()).isEqualTo("B");
@@ -62,12 +62,13 @@ class ConsoleSourceTest {
         SASL_SSL,PLAINTEXT | listener.name.a.ssl.client.auth | A
         """)
     void theConsoleIsNoWayAroundTheCertificatesOfClients(String protocols, String key, String name) {
-        Settings settings = settings(protocols.split(",")).set(key, "required").build();
+        NodeConfig settings =
+                settings(protocols.split(",")).set(key, "required").build();
 
         assertThat(settings.consoleSource().name()).isEqualTo(name);
     }
 
-    private static Settings.Builder withTokensAtA(String... protocols) {
+    private static NodeConfig.Builder withTokensAtA(String... protocols) {
         return settings(protocols)
                 .set("listener.name.a.sasl.enabled.mechanisms", "OAUTHBEARER")
                 .set(
@@ -85,7 +86,7 @@ class ConsoleSourceTest {
 
     @Test
     void theSettingsMayNameTheListener() {
-        Settings settings = withTokensAtA("SASL_SSL", "SASL_SSL")
+        NodeConfig settings = withTokensAtA("SASL_SSL", "SASL_SSL")
                 .set("ottla.console.logins.listener", "a")
                 .build();
 
@@ -102,7 +103,7 @@ class ConsoleSourceTest {
 
     @Test
     void aPrincipalBuilderMustNotSeeTheNodesCertificateBesideAUsersLogin() {
-        Settings.Builder settings = settings("SASL_SSL", "PLAINTEXT")
+        NodeConfig.Builder settings = settings("SASL_SSL", "PLAINTEXT")
                 .set("listener.name.a.ssl.client.auth", "required")
                 .set("principal.builder.class", ConsoleSourceTest.class.getName());
 

@@ -32,7 +32,7 @@ class ForeignClassesTest {
 
     @Test
     void aPrincipalBuilderLeavesTheDemandsOnTokensInForce() {
-        Settings.Builder settings = withLogins()
+        NodeConfig.Builder settings = withLogins()
                 .set("sasl.enabled.mechanisms", "OAUTHBEARER")
                 .set("principal.builder.class", "java.lang.Object");
         assertThatThrownBy(settings::build).hasMessageContaining("set sasl.oauthbearer.jwks.endpoint.url");
@@ -44,7 +44,7 @@ class ForeignClassesTest {
 
     @Test
     void aPluginExcusesOnlyUnknownKeysOfItsOwnKind() {
-        Settings.Builder settings = Settings.builder()
+        NodeConfig.Builder settings = NodeConfig.builder()
                 .set("create.topic.policy.class.name", "java.lang.Object")
                 .set("create.topic.policy.limit", "3");
         assertThat(settings.build().warnings())
@@ -52,8 +52,8 @@ class ForeignClassesTest {
         assertThatThrownBy(settings.set("authorizer.class", "a.B")::build).hasMessageContaining("less protected");
     }
 
-    private static Settings.Builder withLogins() {
-        return Settings.builder()
+    private static NodeConfig.Builder withLogins() {
+        return NodeConfig.builder()
                 .set("listeners", "PLAINTEXT://localhost:1,SASL_PLAINTEXT://localhost:2")
                 .set("sasl.enabled.mechanisms", "SCRAM-SHA-256");
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class FoundingTimeoutTest {
     @Test
     void theLongestTimeoutReachesTheQuorum() {
-        Settings settings = Settings.builder()
+        NodeConfig settings = NodeConfig.builder()
                 .set(RaftTimeouts.FOUNDING_KEY, String.valueOf(Long.MAX_VALUE))
                 .build();
 

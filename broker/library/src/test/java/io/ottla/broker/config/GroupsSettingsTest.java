@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GroupsSettingsTest {
     private static final String KEY = "ottla.oauthbearer.groups.claim.name";
 
-    private static Settings.Builder settings() {
-        return Settings.builder()
+    private static NodeConfig.Builder settings() {
+        return NodeConfig.builder()
                 .set("listeners", "EXT://localhost:0")
                 .set("listener.security.protocol.map", "EXT:SASL_PLAINTEXT")
                 .set("inter.broker.listener.name", "EXT")
@@ -25,14 +25,14 @@ class GroupsSettingsTest {
                 .set("super.users", "Group:platform admins");
     }
 
-    private static Optional<String> claimOf(Settings settings) {
+    private static Optional<String> claimOf(NodeConfig settings) {
         var sasl = (Security.Sasl) settings.network().listeners().getFirst().security();
         return sasl.logins().tokens().orElseThrow().rules().groupsClaim();
     }
 
     @Test
     void usersHaveNoGroupsByDefault() {
-        Settings settings = settings().build();
+        NodeConfig settings = settings().build();
 
         assertThat(claimOf(settings)).isEmpty();
         assertThat(settings.warnings()).anyMatch(warning -> warning.contains("matches nobody"));
@@ -40,7 +40,7 @@ class GroupsSettingsTest {
 
     @Test
     void aListenerMayHaveAClaimOfItsOwn() {
-        Settings settings = settings()
+        NodeConfig settings = settings()
                 .set(KEY, "groups")
                 .set("listener.name.ext." + KEY, "roles")
                 .build();

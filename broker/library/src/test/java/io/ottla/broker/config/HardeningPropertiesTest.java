@@ -108,7 +108,7 @@ class HardeningPropertiesTest {
     void aNodeWithAnUnlistedProviderStartsWithOneWarning() {
         set(CONFIG_PROVIDERS, "none");
 
-        Settings settings = node(WITH_PROVIDER);
+        NodeConfig settings = node(WITH_PROVIDER);
 
         assertThat(settings.configs().get("num.partitions")).isEqualTo(3);
         assertThat(settings.warnings()).singleElement().asString().contains(PROVIDER, "refuses dynamic changes");
@@ -137,19 +137,22 @@ class HardeningPropertiesTest {
         System.setProperty(property.propertyName(), list);
     }
 
-    private Settings plainListener() {
+    private NodeConfig plainListener() {
         return listener(Map.of(
                 "sasl.enabled.mechanisms", "PLAIN", "listener.name.sasl_plaintext.plain.sasl.jaas.config", LOGIN));
     }
 
-    private Settings listener(Map<String, String> logins) {
+    private NodeConfig listener(Map<String, String> logins) {
         Map<String, String> keys = new HashMap<>(logins);
         keys.put("listeners", "SASL_PLAINTEXT://localhost:9092");
         return node(keys);
     }
 
-    private Settings node(Map<String, String> keys) {
-        return Settings.builder(keys).environment(Map.of("N", "3")).data(folder).build();
+    private NodeConfig node(Map<String, String> keys) {
+        return NodeConfig.builder(keys)
+                .environment(Map.of("N", "3"))
+                .data(folder)
+                .build();
     }
 
     private ClientSecurity command(Map<String, String> keys) {

@@ -16,7 +16,7 @@ class HeartbeatSettingsTest {
         "broker.session.timeout.ms, 9000, 2000, false"
     })
     void givenValuesHoldInACluster(String key, String value, int intervalMs, boolean isShort) {
-        Settings settings = Settings.builder()
+        NodeConfig settings = NodeConfig.builder()
                 .set("listeners", "PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093")
                 .set("controller.quorum.voters", "1@localhost:9093,2@localhost:9193")
                 .set(key, value)
@@ -27,6 +27,6 @@ class HeartbeatSettingsTest {
 
     @Test
     void aSingleNodeKeepsKafkasInterval() {
-        assertThat(HeartbeatSettings.of(Settings.builder().build())).isEqualTo(new HeartbeatSettings(2_000, false));
+        assertThat(HeartbeatSettings.of(NodeConfig.builder().build())).isEqualTo(new HeartbeatSettings(2_000, false));
     }
 }

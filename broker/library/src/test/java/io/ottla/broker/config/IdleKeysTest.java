@@ -15,7 +15,7 @@ class IdleKeysTest {
 
     /** @param pairs keys with their values, separated by blanks. A tilde stands for {@code rsm.config.} */
     private static List<String> warnings(String pairs) {
-        Settings.Builder builder = Settings.builder();
+        NodeConfig.Builder builder = NodeConfig.builder();
         for (String pair : pairs.replace("~", "rsm.config.").split(" ", -1)) {
             String[] parts = pair.split("=", 2);
             builder.set(parts[0], parts[1]);

@@ -47,7 +47,7 @@ class KafkaFileTest {
     @Test
     void kafkasFileIsAcceptedUnchanged() throws IOException {
         Path file = Files.writeString(folder.resolve("server.properties"), FILE);
-        Settings settings = Settings.builder(PropertiesFile.read(file)).build();
+        NodeConfig settings = NodeConfig.builder(PropertiesFile.read(file)).build();
 
         assertThat(settings.warnings()).isEmpty();
         assertThat(settings.node().nodeId()).isEqualTo(7);

@@ -174,7 +174,7 @@ class KafkaVariablesTest {
         GivenKeys keys = KafkaVariables.read(
                 Map.of("KAFKA_ADVERTISED_LISTENERS", "PLAINTEXT://kafka:29092,PLAINTEXT_HOST://localhost:9092"));
 
-        assertThat(Settings.builder(keys).build().network().listeners())
+        assertThat(NodeConfig.builder(keys).build().network().listeners())
                 .extracting(Listener::securityProtocol)
                 .containsExactly(SecurityProtocol.PLAINTEXT, SecurityProtocol.PLAINTEXT);
     }

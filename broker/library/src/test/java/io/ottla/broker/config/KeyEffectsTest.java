@@ -38,7 +38,7 @@ class KeyEffectsTest {
 
     private final KeyEffectTable table = KeyEffectTable.read();
     private final Map<String, String> node = new HashMap<>();
-    private Settings started;
+    private NodeConfig started;
 
     /** The node has all features on, since their keys are read only then. It is never started. */
     @BeforeEach
@@ -212,7 +212,7 @@ class KeyEffectsTest {
     }
 
     /** Empty if a start refuses these changes. */
-    private Optional<Settings> accepted(Map<String, String> changes) {
+    private Optional<NodeConfig> accepted(Map<String, String> changes) {
         try {
             return Optional.of(nodeWith(changes).build());
         } catch (SettingsException refused) {
@@ -220,11 +220,11 @@ class KeyEffectsTest {
         }
     }
 
-    private Settings.Builder nodeWith(Map<String, String> changes) {
+    private NodeConfig.Builder nodeWith(Map<String, String> changes) {
         Map<String, String> keys = new HashMap<>(node);
         keys.putAll(changes);
         keys.values().removeIf(String::isEmpty);
-        return Settings.builder(keys);
+        return NodeConfig.builder(keys);
     }
 
     private static Stream<String> namesIn(ConfigDefinitions definitions) {

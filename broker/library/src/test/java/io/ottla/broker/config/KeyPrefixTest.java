@@ -36,11 +36,11 @@ class KeyPrefixTest {
         Files.writeString(root.resolve(key), "a");
     }
 
-    private Settings.Builder file(String line) throws IOException {
-        return Settings.builder(PropertiesFile.read(Files.writeString(folder.resolve("my.properties"), line)));
+    private NodeConfig.Builder file(String line) throws IOException {
+        return NodeConfig.builder(PropertiesFile.read(Files.writeString(folder.resolve("my.properties"), line)));
     }
 
-    private String prefix(Settings.Builder settings) throws IOException {
+    private String prefix(NodeConfig.Builder settings) throws IOException {
         return KeyPrefix.settle(
                         settings.set(TierKeys.BUCKET, "b").build(),
                         new FolderStore(new FileDisk(), root, new Random(1)),
@@ -124,11 +124,11 @@ class KeyPrefixTest {
     @Test
     void variablesHaveTwoReadingsAndALaterSourceReplacesBoth() throws IOException {
         GivenKeys variables = KafkaVariables.read(Map.of("KAFKA_RSM_CONFIG_KEY_PREFIX", "'a/'"));
-        assertThat(prefix(Settings.builder(variables))).isEqualTo("'a/'");
+        assertThat(prefix(NodeConfig.builder(variables))).isEqualTo("'a/'");
 
         store("a/" + SEGMENT);
-        assertThat(prefix(Settings.builder(variables))).isEqualTo("a/");
-        assertThat(prefix(Settings.builder(variables).set(TierKeys.PREFIX, "b/")))
+        assertThat(prefix(NodeConfig.builder(variables))).isEqualTo("a/");
+        assertThat(prefix(NodeConfig.builder(variables).set(TierKeys.PREFIX, "b/")))
                 .isEqualTo("b/");
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that the settings can limit the connections to one listener, or from one address. */
 class ListenerLimitsTest {
-    private final BrokerConfigs file = Settings.builder()
+    private final BrokerConfigs file = NodeConfig.builder()
             .set("listener.name.inside.max.connections", "5")
             .set("listener.name.outside.max.connections", "6")
             .set("listener.name.outside.max.connection.creation.rate", "7")
@@ -30,7 +30,7 @@ class ListenerLimitsTest {
 
     @Test
     void aLimitForAnAddressMayBeAnyNumber() {
-        BrokerConfigs configs = Settings.builder()
+        BrokerConfigs configs = NodeConfig.builder()
                 .set("max.connections.per.ip.overrides", "10.0.0.7:2147483647, [::1]:5")
                 .build()
                 .configs();

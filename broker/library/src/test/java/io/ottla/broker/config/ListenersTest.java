@@ -131,7 +131,7 @@ class ListenersTest {
     }
 
     private static NetworkSettings network(Map<String, String> properties) {
-        return Settings.builder(properties).build().network();
+        return NodeConfig.builder(properties).build().network();
     }
 
     private static void refused(Map<String, String> properties, String allowed) {

@@ -12,13 +12,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MirrorSettingsTest {
     private static final String OLD = "ottla.mirror.old.";
 
-    private static Settings read(Map<String, String> keys) {
-        return Settings.builder(keys).set("log.dirs", "/data").build();
+    private static NodeConfig read(Map<String, String> keys) {
+        return NodeConfig.builder(keys).set("log.dirs", "/data").build();
     }
 
     @Test
     void aSourceHasTheKeysOfAClient() {
-        Settings settings = read(Map.of(
+        NodeConfig settings = read(Map.of(
                 OLD + "bootstrap.servers", "SASL_PLAINTEXT://one:9092, two:9093,",
                 OLD + "security.protocol", "SASL_PLAINTEXT",
                 OLD + "sasl.mechanism", "PLAIN",
@@ -38,7 +38,7 @@ class MirrorSettingsTest {
 
     @Test
     void aNameMeansTheSameInCapitals() {
-        Settings settings = Settings.builder(KafkaVariables.read(
+        NodeConfig settings = NodeConfig.builder(KafkaVariables.read(
                         Map.of("KAFKA_OTTLA_MIRROR_DC___1_BOOTSTRAP_SERVERS", "one:9092", "KAFKA_LOG_DIRS", "/data")))
                 .set("ottla.mirror.DC-1.security.protocol", "SSL")
                 .set("ottla.mirror.Dc-1.client.id", "pasted")
@@ -57,7 +57,8 @@ class MirrorSettingsTest {
     void aSourceNeedsANameWithoutDots(String variable) {
         GivenKeys keys = KafkaVariables.read(Map.of(variable, "one:9092", "KAFKA_LOG_DIRS", "/data"));
 
-        assertThatThrownBy(() -> Settings.builder(keys).build()).hasMessageContainingAll(variable, "___ for a hyphen");
+        assertThatThrownBy(() -> NodeConfig.builder(keys).build())
+                .hasMessageContainingAll(variable, "___ for a hyphen");
     }
 
     @ParameterizedTest

@@ -31,7 +31,7 @@ class MissingFeaturesTest {
         "security.providers, a.B"
     })
     void theStartGoesOnWithAWarning(String key, String value) {
-        assertThat(Settings.builder().set(key, value).build().warnings())
+        assertThat(NodeConfig.builder().set(key, value).build().warnings())
                 .singleElement()
                 .asString()
                 .startsWith(key);
@@ -39,7 +39,7 @@ class MissingFeaturesTest {
 
     @Test
     void anAssignorWithTwoNamesInTheListCausesAWarning() {
-        Settings settings = Settings.builder()
+        NodeConfig settings = NodeConfig.builder()
                 .set("group.consumer.assignors", "range,org.apache.kafka.coordinator.group.assignor.RangeAssignor")
                 .build();
 
@@ -52,7 +52,7 @@ class MissingFeaturesTest {
     void aSystemPropertyForAMissingFeatureCausesAWarning(String property) {
         System.setProperty(property, "true");
         try {
-            assertThat(Settings.builder().build().warnings())
+            assertThat(NodeConfig.builder().build().warnings())
                     .singleElement()
                     .asString()
                     .contains(property);
@@ -63,15 +63,16 @@ class MissingFeaturesTest {
 
     @Test
     void groupsUseTheAssignorsThatAreLeft() {
-        Settings settings =
-                Settings.builder().set("group.consumer.assignors", "a.B, range").build();
+        NodeConfig settings = NodeConfig.builder()
+                .set("group.consumer.assignors", "a.B, range")
+                .build();
 
         assertThat(ConfiguredTimings.settings(settings.configs()).assignors()).containsExactly("range");
     }
 
     @Test
     void aConfigProviderThatNoValueUsesNeedsNoClass() {
-        Settings settings = Settings.builder()
+        NodeConfig settings = NodeConfig.builder()
                 .set("config.providers", "vault")
                 .set("config.providers.vault.class", "a.B")
                 .build();
@@ -81,7 +82,7 @@ class MissingFeaturesTest {
 
     @Test
     void tlsAllowsKafkasOwnFactoryButNoSecurityProviders() {
-        Settings.Builder builder = Settings.builder()
+        NodeConfig.Builder builder = NodeConfig.builder()
                 .set("listeners", "SSL://:9092")
                 .set("ssl.keystore.location", "keys.p12")
                 .set("ssl.engine.factory.class", "org.apache.kafka.common.security.ssl.DefaultSslEngineFactory");

@@ -23,8 +23,8 @@ class OidcKeysTest {
             "ottla.console.oidc.client.id", "console",
             "ottla.console.oidc.client.secret", "hunter2"));
 
-    private Settings build() {
-        Settings.Builder settings = Settings.builder().temporaryData();
+    private NodeConfig build() {
+        NodeConfig.Builder settings = NodeConfig.builder().temporaryData();
         keys.forEach(settings::set);
         return settings.build();
     }

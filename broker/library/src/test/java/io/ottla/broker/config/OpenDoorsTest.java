@@ -10,18 +10,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the settings that stop the start because they let in more clients than they seem to. */
 class OpenDoorsTest {
-    private static Settings.Builder node() {
-        return Settings.builder().data(Path.of("unused"));
+    private static NodeConfig.Builder node() {
+        return NodeConfig.builder().data(Path.of("unused"));
     }
 
-    private static Settings.Builder withTls(String clientAuth) {
+    private static NodeConfig.Builder withTls(String clientAuth) {
         return node().set("listeners", "SSL://localhost:9092")
                 .set("inter.broker.listener.name", "SSL")
                 .set("ssl.keystore.location", "broker.p12")
                 .set("ssl.client.auth", clientAuth);
     }
 
-    private static Settings.Builder withLogins() {
+    private static NodeConfig.Builder withLogins() {
         return node().set("listeners", "SASL_PLAINTEXT://localhost:9092")
                 .set("inter.broker.listener.name", "SASL_PLAINTEXT")
                 .set("sasl.enabled.mechanisms", "SCRAM-SHA-256");

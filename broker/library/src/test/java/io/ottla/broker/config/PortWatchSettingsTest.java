@@ -13,13 +13,13 @@ class PortWatchSettingsTest {
 
     @Test
     void aBrokerWatchesItsOwnListenerBetweenBrokers() {
-        assertThat(PortWatchSettings.of(Settings.builder().build()))
+        assertThat(PortWatchSettings.of(NodeConfig.builder().build()))
                 .isEqualTo(new PortWatchSettings(true, "PLAINTEXT"));
     }
 
     @Test
     void aControllerKnowsThatListenerOnlyFromItsSettings() {
-        Settings.Builder controller = Settings.builder()
+        NodeConfig.Builder controller = NodeConfig.builder()
                 .set("process.roles", "controller")
                 .set("listeners", "CONTROLLER://localhost:9093")
                 .set("controller.quorum.voters", "1@localhost:9093");
@@ -32,14 +32,14 @@ class PortWatchSettingsTest {
     @ParameterizedTest
     @ValueSource(strings = {"false", "FALSE "})
     void theWatchesCanBeTurnedOff(String value) {
-        Settings settings = Settings.builder().set(KEY, value).build();
+        NodeConfig settings = NodeConfig.builder().set(KEY, value).build();
 
         assertThat(PortWatchSettings.of(settings).isEnabled()).isFalse();
     }
 
     @Test
     void anotherValueIsRefusedByName() {
-        assertThatThrownBy(() -> Settings.builder().set(KEY, "never").build())
+        assertThatThrownBy(() -> NodeConfig.builder().set(KEY, "never").build())
                 .hasMessageContainingAll(KEY, "true or false");
     }
 }

@@ -20,8 +20,8 @@ class PreReleaseViewsTest {
     @TempDir
     Path data;
 
-    private Settings settings() {
-        return Settings.builder()
+    private NodeConfig settings() {
+        return NodeConfig.builder()
                 .listen("localhost", 0)
                 .data(data)
                 .set("num.network.threads", "2")
@@ -61,7 +61,7 @@ class PreReleaseViewsTest {
     @Test
     void formerConstructorsGiveWhatTheReaderGives() {
         Uuid clusterId = new Uuid(17, 4);
-        Settings read = Settings.builder()
+        NodeConfig read = NodeConfig.builder()
                 .listen("localhost", 0)
                 .data(data)
                 .newClusterId(clusterId.toString())

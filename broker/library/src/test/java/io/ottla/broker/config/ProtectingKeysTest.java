@@ -23,21 +23,21 @@ class ProtectingKeysTest {
     @TempDir
     private Path folder;
 
-    private Settings settings(String... lines) throws IOException {
+    private NodeConfig settings(String... lines) throws IOException {
         Path file = Files.writeString(folder.resolve("server.properties"), """
                 KAFKA_LISTENERS=SASL_SSL://:9092
                 ssl.keystore.location=keys.p12
                 sasl.enabled.mechanisms=SCRAM-SHA-256
                 authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
                 """ + String.join("\n", lines));
-        return Settings.builder(PropertiesFile.read(file)).build();
+        return NodeConfig.builder(PropertiesFile.read(file)).build();
     }
 
     @ParameterizedTest
     @CsvSource({"super.users, allow.everyone.if.no.acl.found", "KAFKA_SUPER_USERS, KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND"
     })
     void quotesAroundTheAuthorizersValuesAreDropped(String users, String allow) throws IOException {
-        Settings settings = settings(users + "=\"User:ops;User:nodes\"", allow + "='true'");
+        NodeConfig settings = settings(users + "=\"User:ops;User:nodes\"", allow + "='true'");
 
         assertThat(AccessKeys.policy(settings.configs().given()))
                 .contains(new AccessPolicy(Set.of("User:ops", "User:nodes"), true));
@@ -110,7 +110,7 @@ class ProtectingKeysTest {
     void usersThatNoListenerGetsCauseAWarning() throws IOException {
         String module = "sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required ";
 
-        Settings settings = settings(
+        NodeConfig settings = settings(
                 "sasl.enabled.mechanisms=PLAIN",
                 "listener.name.sasl_ssl.plain." + module + "user_ops=fern;",
                 module + "user_shop=tulip;");
@@ -124,7 +124,7 @@ class ProtectingKeysTest {
 
     @Test
     void kafkasDefaultForResourcesWithoutAclsNeedsNoAuthorizer() {
-        Settings settings = Settings.builder()
+        NodeConfig settings = NodeConfig.builder()
                 .set("allow.everyone.if.no.acl.found", "false")
                 .build();
 
@@ -133,7 +133,7 @@ class ProtectingKeysTest {
 
     @Test
     void oauthWithoutKeysIsLeftOutBesideAnotherMechanism() throws IOException {
-        Settings settings = settings("sasl.enabled.mechanisms=OAUTHBEARER,SCRAM-SHA-256");
+        NodeConfig settings = settings("sasl.enabled.mechanisms=OAUTHBEARER,SCRAM-SHA-256");
 
         assertThat(offeredMechanisms(settings)).containsExactly(SaslMechanism.SCRAM_SHA_256);
         assertThat(settings.warnings()).hasSize(1);
@@ -144,7 +144,7 @@ class ProtectingKeysTest {
                 .contains(SaslMechanism.OAUTHBEARER);
     }
 
-    private static List<SaslMechanism> offeredMechanisms(Settings settings) {
+    private static List<SaslMechanism> offeredMechanisms(NodeConfig settings) {
         return ((Security.Sasl) settings.network().listeners().getFirst().security())
                 .logins()
                 .mechanisms();
@@ -157,7 +157,7 @@ class ProtectingKeysTest {
 
     @Test
     void aVariableFindsItsListenerAndMechanismWithSingleUnderscores() throws IOException {
-        Settings settings = settings("KAFKA_LISTENER_NAME_SASL_SSL_SCRAM_SHA_256_CONNECTIONS_MAX_REAUTH_MS=7");
+        NodeConfig settings = settings("KAFKA_LISTENER_NAME_SASL_SSL_SCRAM_SHA_256_CONNECTIONS_MAX_REAUTH_MS=7");
 
         assertThat(settings.configs().given())
                 .containsEntry("listener.name.sasl_ssl.scram-sha-256.connections.max.reauth.ms", "7");
@@ -167,7 +167,7 @@ class ProtectingKeysTest {
     @CsvSource({"KAFKA_SSL_KEYSTORE_PASSWORD_FILE", "KAFKA_SSL_KEYSTORE_CREDENTIALS"})
     void aPasswordInAFileIsReadAgain(String variable) throws IOException {
         Path file = Files.writeString(folder.resolve("password"), "tulip\n");
-        Settings settings = settings(variable + "=\"" + file + "\"");
+        NodeConfig settings = settings(variable + "=\"" + file + "\"");
         Files.writeString(file, "fern\n");
 
         assertThat(settings.tls(settings.configs()).getFirst().keys().password().value())

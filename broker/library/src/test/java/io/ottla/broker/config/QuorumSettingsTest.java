@@ -12,14 +12,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the settings of the metadata quorum. */
 class QuorumSettingsTest {
 
-    private static Settings read(String... keysAndValues) {
+    private static NodeConfig read(String... keysAndValues) {
         Map<String, String> properties = new LinkedHashMap<>();
         properties.put("node.id", "1");
         properties.put("log.dirs", "data");
         for (int i = 0; i < keysAndValues.length; i += 2) {
             properties.put(keysAndValues[i], keysAndValues[i + 1]);
         }
-        return Settings.builder(properties).build();
+        return NodeConfig.builder(properties).build();
     }
 
     /** This node's controller listener has port 9093. */
@@ -34,7 +34,7 @@ class QuorumSettingsTest {
         controller.quorum.bootstrap.servers | localhost:9093,localhost:9095   | true
         """)
     void settingsThatNameAnotherNodeAreRecognised(String key, String value, boolean hasOthers) {
-        Settings settings = read(
+        NodeConfig settings = read(
                 "process.roles",
                 "controller",
                 "listeners",
@@ -66,7 +66,7 @@ class QuorumSettingsTest {
         num.partitions                      | 1                | false
         """)
     void othersCanJoinANodeThatNamesItsOwnController(String key, String value, boolean isOpen) {
-        Settings settings = read("listeners", "PLAINTEXT://:9092,CONTROLLER://:9093", key, value);
+        NodeConfig settings = read("listeners", "PLAINTEXT://:9092,CONTROLLER://:9093", key, value);
         assertThat(settings.controller().quorum().isOpen()).isEqualTo(isOpen);
     }
 

@@ -11,8 +11,8 @@ class RackKeysTest {
     @TempDir
     private Path folder;
 
-    private Settings with(String key, String value) {
-        return Settings.builder()
+    private NodeConfig with(String key, String value) {
+        return NodeConfig.builder()
                 .set("log.dir", folder.toString())
                 .set(key, value)
                 .build();
@@ -20,7 +20,7 @@ class RackKeysTest {
 
     @Test
     void anEmptyRackIsNoRackAndCausesAWarning() {
-        Settings settings = with("broker.rack", "");
+        NodeConfig settings = with("broker.rack", "");
 
         assertThat(settings.node().rack()).isEmpty();
         assertThat(settings.warnings()).singleElement().asString().startsWith("broker.rack is empty");

@@ -30,7 +30,7 @@ final class ResolvedSettings {
 
     private ResolvedSettings() {}
 
-    static List<String> ofNode(Settings settings) {
+    static List<String> ofNode(NodeConfig settings) {
         BrokerConfigs configs = settings.configs();
         return FieldValues.of(
                 settings.node(),
@@ -58,7 +58,7 @@ final class ResolvedSettings {
     }
 
     /** The settings that a running broker makes again after each dynamic change. */
-    static List<String> ofRunningBroker(Settings started, BrokerConfigs current) {
+    static List<String> ofRunningBroker(NodeConfig started, BrokerConfigs current) {
         return FieldValues.of(
                 ConnectionLimits.of(current),
                 started.storage().cleaner().changedBy(current),
@@ -86,7 +86,7 @@ final class ResolvedSettings {
                 call("io.ottla.broker.coordinator.group.streams.StreamsSettings", "of", null, values, broker.values()));
     }
 
-    private static List<String> ofOttlasKeys(Settings settings) {
+    private static List<String> ofOttlasKeys(NodeConfig settings) {
         return FieldValues.of(
                 settings.metricsListener(),
                 settings.metricsSeriesMax(),

@@ -18,20 +18,20 @@ class SafeDefaultsTest {
 
     @Test
     void aNodeHasOttlasDefaultsUnlessItsSettingsHaveTheKey() {
-        assertThat(keysOf(Settings.builder())).containsEntry(FLUSH, "true");
-        assertThat(keysOf(Settings.builder().set(FLUSH, "false"))).containsEntry(FLUSH, "false");
+        assertThat(keysOf(NodeConfig.builder())).containsEntry(FLUSH, "true");
+        assertThat(keysOf(NodeConfig.builder().set(FLUSH, "false"))).containsEntry(FLUSH, "false");
     }
 
     @Test
     void theSwitchLeavesThemAllOut() {
-        assertThat(keysOf(Settings.builder().set("ottla.defaults", "kafka")).keySet())
+        assertThat(keysOf(NodeConfig.builder().set("ottla.defaults", "kafka")).keySet())
                 .doesNotContainAnyElementsOf(keysOfTable());
     }
 
     @Test
     void aBrokerOnTemporaryDataHasKafkasUnlessItAsks() {
-        assertThat(keysOf(Settings.builder().temporaryData())).doesNotContainKey(FLUSH);
-        assertThat(keysOf(Settings.builder().temporaryData().set("ottla.defaults", "ottla")))
+        assertThat(keysOf(NodeConfig.builder().temporaryData())).doesNotContainKey(FLUSH);
+        assertThat(keysOf(NodeConfig.builder().temporaryData().set("ottla.defaults", "ottla")))
                 .containsEntry(FLUSH, "true");
     }
 
@@ -50,7 +50,7 @@ class SafeDefaultsTest {
 
     @Test
     void anUnknownChoiceStopsTheStart() {
-        assertThatThrownBy(Settings.builder().set("ottla.defaults", "kafak")::build)
+        assertThatThrownBy(NodeConfig.builder().set("ottla.defaults", "kafak")::build)
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContainingAll("ottla.defaults", "kafak", "ottla or kafka");
     }
@@ -61,8 +61,8 @@ class SafeDefaultsTest {
                 .toList();
     }
 
-    private static Map<String, String> keysOf(Settings.Builder builder) {
-        Settings settings = builder.build();
+    private static Map<String, String> keysOf(NodeConfig.Builder builder) {
+        NodeConfig settings = builder.build();
         if (settings.storage().deleteOnClose()) {
             assertThat(settings.storage().metadataLogDir().toFile().delete()).isTrue();
         }

@@ -61,7 +61,7 @@ class SaslSettingsTest {
 
     @Test
     void aSingleNodeNeedsNoLoginOfItsOwn() {
-        Settings settings = settings(Map.of("sasl.enabled.mechanisms", "SCRAM-SHA-256"));
+        NodeConfig settings = settings(Map.of("sasl.enabled.mechanisms", "SCRAM-SHA-256"));
 
         assertThat(settings.network().ownLogins()).isEqualTo(OwnLogins.NONE);
     }
@@ -231,8 +231,8 @@ class SaslSettingsTest {
         return ((Security.Sasl) security).logins();
     }
 
-    private static Settings settings(Map<String, String> keys) {
-        Settings.Builder builder = Settings.builder()
+    private static NodeConfig settings(Map<String, String> keys) {
+        NodeConfig.Builder builder = NodeConfig.builder()
                 .set("listeners", "EXT://localhost:0")
                 .set("listener.security.protocol.map", "EXT:SASL_PLAINTEXT")
                 .set("inter.broker.listener.name", "EXT");

@@ -219,15 +219,15 @@ class SavedFilesTest {
         (allowed: NAME://host:port, or NAME://:port for every address)
         """)
     void invalidValuesAreRefusedWithTheirLine(String line, String why) {
-        assertThatThrownBy(
-                        () -> Settings.builder(read("# one\n\n" + line + "\n")).build())
+        assertThatThrownBy(() ->
+                        NodeConfig.builder(read("# one\n\n" + line + "\n")).build())
                 .isInstanceOf(SettingsException.class)
                 .hasMessage(folder.resolve("my.properties") + ", line 3: " + why);
     }
 
     @Test
     void unknownKeysAreReportedWithTheirLine() throws IOException {
-        assertThat(Settings.builder(read("\nLog.Retention.Hour=1\n")).build().warnings())
+        assertThat(NodeConfig.builder(read("\nLog.Retention.Hour=1\n")).build().warnings())
                 .containsExactly("unknown key Log.Retention.Hour (" + folder.resolve("my.properties")
                         + ", line 2) is ignored; did you mean log.retention.hours?");
     }

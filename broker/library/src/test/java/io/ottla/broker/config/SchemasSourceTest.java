@@ -9,8 +9,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SchemasSourceTest {
 
     /** Other brokers connect to A. */
-    private static Settings.Builder settings(String ofA, String ofB, String withCertificates) {
-        return Settings.builder()
+    private static NodeConfig.Builder settings(String ofA, String ofB, String withCertificates) {
+        return NodeConfig.builder()
                 .set("listeners", "A://localhost:19092,B://localhost:19093")
                 .set("listener.security.protocol.map", "A:" + ofA + ",B:" + ofB)
                 .set("inter.broker.listener.name", "A")

@@ -39,7 +39,7 @@ class SecretsTest {
     private static String shown(Supplier<GivenKeys> source) {
         try {
             GivenKeys given = source.get();
-            Settings settings = Settings.builder(given).build();
+            NodeConfig settings = NodeConfig.builder(given).build();
             return given + " " + settings + " " + settings.tier()
                     + new ConfigDescriptions(settings.configs()).ofBroker() + TrialStart.ofFile(given);
         } catch (SettingsException e) {
@@ -65,7 +65,7 @@ class SecretsTest {
         GivenKeys given =
                 file(TierKeys.BUCKET + "=b\n" + TierKeys.ACCESS_KEY + "=a\n" + TierKeys.SECRET_KEY + "='hush'");
 
-        assertThat(Settings.builder(given).build().warnings())
+        assertThat(NodeConfig.builder(given).build().warnings())
                 .singleElement()
                 .asString()
                 .contains(TierKeys.SECRET_KEY, "quotes")

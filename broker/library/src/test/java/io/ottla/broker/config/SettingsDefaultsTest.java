@@ -20,7 +20,7 @@ class SettingsDefaultsTest {
 
     @Test
     void withoutAFileTheDefaultsSuitASingleNode() {
-        Settings settings = Settings.builder().build();
+        NodeConfig settings = NodeConfig.builder().build();
         assertThat(settings.node())
                 .isEqualTo(new NodeSettings(
                         1,
@@ -43,7 +43,7 @@ class SettingsDefaultsTest {
     /** A settings file made from a template may contain the line {@code broker.rack=}. */
     @Test
     void blankTextsCountAsUnset() {
-        Settings settings = Settings.builder()
+        NodeConfig settings = NodeConfig.builder()
                 .set("metadata.log.dir", "")
                 .set("inter.broker.listener.name", " ")
                 .set("broker.rack", "")
@@ -56,33 +56,33 @@ class SettingsDefaultsTest {
 
     @Test
     void ottlasOwnKeysAreKnown() {
-        Settings settings = Settings.builder()
+        NodeConfig settings = NodeConfig.builder()
                 .set("ottla.disk.reserve.bytes", "1000")
                 .set("ottla.metrics.listener", ":9404")
                 .set("ottla.console.listener", ":9405")
                 .build();
         assertThat(settings.warnings()).isEmpty();
         assertThat(settings.metricsListener()).contains(new Endpoint("", 9404));
-        assertThat(Settings.builder().build().metricsListener()).isEmpty();
+        assertThat(NodeConfig.builder().build().metricsListener()).isEmpty();
         // The console can send messages. So without a host, it serves only this machine.
         assertThat(settings.consoleListener()).contains(new Endpoint("localhost", 9405));
-        assertThat(Settings.builder().build().consoleListener()).isEmpty();
+        assertThat(NodeConfig.builder().build().consoleListener()).isEmpty();
         assertThat(settings.storage().reserve().bytesOf(1_000_000)).isEqualTo(1000);
-        assertThat(Settings.builder().build().storage().reserve().bytesOf(3_200))
+        assertThat(NodeConfig.builder().build().storage().reserve().bytesOf(3_200))
                 .isEqualTo(100);
     }
 
     @Test
     void kafkasBacklogHoldsWhenItIsSet() {
-        Settings settings =
-                Settings.builder().set("socket.listen.backlog.size", "50").build();
+        NodeConfig settings =
+                NodeConfig.builder().set("socket.listen.backlog.size", "50").build();
 
         assertThat(settings.network().server().sockets().backlog()).isEqualTo(50);
     }
 
     @Test
     void anEmptyFileGivesALocalNodeWithKafkasLimits() {
-        Settings settings = Settings.builder(Map.of()).build();
+        NodeConfig settings = NodeConfig.builder(Map.of()).build();
         assertThat(settings.network().listeners())
                 .containsExactly(new Listener("PLAINTEXT", "localhost", 9092, Security.PLAIN, Optional.empty()));
         assertThat(settings.storage().logDirs()).containsExactly(Path.of("data").toAbsolutePath());
@@ -105,8 +105,10 @@ class SettingsDefaultsTest {
 
     @Test
     void embeddedSettingsHaveAFreePortAndATemporaryFolder() throws IOException {
-        Settings one = Settings.embedded();
-        Settings other = Settings.embedded();
+        NodeConfig one =
+                NodeConfig.builder().listen("localhost", 0).temporaryData().build();
+        NodeConfig other =
+                NodeConfig.builder().listen("localhost", 0).temporaryData().build();
         try {
             assertThat(one.network().listeners().getFirst().port()).isZero();
             assertThat(one.storage().deleteOnClose()).isTrue();
@@ -121,7 +123,8 @@ class SettingsDefaultsTest {
 
     @Test
     void laterValuesReplaceEarlierOnes() {
-        Settings settings = Settings.builder(Map.of("log.dirs", "/a,/b", "advertised.listeners", "PLAINTEXT://far:1"))
+        NodeConfig settings = NodeConfig.builder(
+                        Map.of("log.dirs", "/a,/b", "advertised.listeners", "PLAINTEXT://far:1"))
                 .listen("::1", 9192)
                 .data(Path.of("/c"))
                 .set("num.partitions", " 7 ")

@@ -29,7 +29,7 @@ class ShardCountTest {
                 .hasMessageContainingAll("ottla.shards", "from 1 to 256");
     }
 
-    private static Settings with(String shards) {
-        return Settings.builder().set("ottla.shards", shards).build();
+    private static NodeConfig with(String shards) {
+        return NodeConfig.builder().set("ottla.shards", shards).build();
     }
 }

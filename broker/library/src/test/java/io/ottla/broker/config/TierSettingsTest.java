@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The keys that name a store. */
 class TierSettingsTest {
     /** @param pairs keys below {@code rsm.config.} with their values, separated by blanks */
-    private static Settings.Builder with(String pairs) {
-        Settings.Builder builder = Settings.builder();
+    private static NodeConfig.Builder with(String pairs) {
+        NodeConfig.Builder builder = NodeConfig.builder();
         for (String pair : pairs.split(" ", -1)) {
             String[] parts = pair.split("=", 2);
             builder.set("rsm.config." + parts[0], parts[1]);
@@ -21,7 +21,7 @@ class TierSettingsTest {
 
     @Test
     void namingABucketIsEnough() {
-        Settings settings =
+        NodeConfig settings =
                 with("storage.s3.bucket.name=b storage.aws.access.key.id=k storage.aws.secret.access.key=hush")
                         .build();
 
@@ -52,7 +52,7 @@ class TierSettingsTest {
 
     @Test
     void theFileOfKafkasQuickStartIsRefusedWithTheKeyForAFolder() {
-        Settings.Builder file = with("dir=/b")
+        NodeConfig.Builder file = with("dir=/b")
                 .set(TierKeys.ENABLE, "true")
                 .set(TierKeys.PLUGIN, "org.apache.kafka.server.log.remote.storage.LocalTieredStorage");
 

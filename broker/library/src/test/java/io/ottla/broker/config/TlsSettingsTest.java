@@ -84,9 +84,9 @@ class TlsSettingsTest {
     }
 
     private static TlsSettings tls(Map<String, String> properties) {
-        Settings.Builder builder = Settings.builder().temporaryData();
+        NodeConfig.Builder builder = NodeConfig.builder().temporaryData();
         properties.forEach(builder::set);
-        Settings settings = builder.build();
+        NodeConfig settings = builder.build();
         return settings.tls(settings.configs()).getFirst();
     }
 }

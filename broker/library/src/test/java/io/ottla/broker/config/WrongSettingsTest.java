@@ -43,7 +43,7 @@ class WrongSettingsTest {
         listener.name.plaintext.max.connections | ten | a whole number, at least 0
         """)
     void theMessageNamesKeyValueAndWhatIsAllowed(String key, String value, String allowed) {
-        assertThatThrownBy(() -> Settings.builder().set(key, value).build())
+        assertThatThrownBy(() -> NodeConfig.builder().set(key, value).build())
                 .isInstanceOf(SettingsException.class)
                 .hasMessage("wrong value for " + key + ": \"" + value + "\" (allowed: " + allowed + ")");
     }
@@ -51,18 +51,21 @@ class WrongSettingsTest {
     /** Settings for ZooKeeper may have this value, which let it choose an id. */
     @Test
     void aBrokerIdOfMinusOneIsRefused() {
-        assertThatThrownBy(() -> Settings.builder(Map.of("broker.id", "-1")).build())
+        assertThatThrownBy(() -> NodeConfig.builder(Map.of("broker.id", "-1")).build())
                 .isInstanceOf(SettingsException.class)
                 .hasMessage("wrong value for broker.id: \"-1\" (allowed: a whole number, at least 0)");
     }
 
     @Test
     void secretsAreNotPrinted() {
-        assertThatThrownBy(() -> Settings.builder()
+        assertThatThrownBy(() -> NodeConfig.builder()
                         .set("sasl.login.refresh.buffer.seconds", "x")
                         .build())
                 .hasMessageContaining("\"x\"");
-        assertThat(Settings.builder().set("ssl.key.password", "secret").build().toString())
+        assertThat(NodeConfig.builder()
+                        .set("ssl.key.password", "secret")
+                        .build()
+                        .toString())
                 .doesNotContain("secret");
     }
 
@@ -76,12 +79,12 @@ class WrongSettingsTest {
         replica.fetch.wait.max.ms to prevent unnecessary socket timeouts
         """)
     void contradictingValuesAreRefused(String key, String value, String message) {
-        assertThatThrownBy(() -> Settings.builder().set(key, value).build()).hasMessage(message);
+        assertThatThrownBy(() -> NodeConfig.builder().set(key, value).build()).hasMessage(message);
     }
 
     @Test
     void eachUnknownKeyCausesAWarning() {
-        Settings settings = Settings.builder()
+        NodeConfig settings = NodeConfig.builder()
                 .set("log.retention.hour", "1")
                 .set("auto.create.tables", "true")
                 .set("listener.name.plaintext.scram-sha-256.sasl.jaas.config", "x")
@@ -102,7 +105,7 @@ class WrongSettingsTest {
         "ottla.delivery.delay.ms, set it for each topic"
     })
     void aMisspeltOrMisplacedKeyGetsAdvice(String key, String advice) {
-        assertThat(Settings.builder().set(key, "1").build().warnings())
+        assertThat(NodeConfig.builder().set(key, "1").build().warnings())
                 .singleElement()
                 .asString()
                 .contains(key, advice);
@@ -113,7 +116,7 @@ class WrongSettingsTest {
      */
     @Test
     void keysThatOnlyKafkaOrConfluentUsesAreIgnoredWithAReason() {
-        Settings settings = Settings.builder()
+        NodeConfig settings = NodeConfig.builder()
                 .set("zookeeper.connect", "localhost:2181")
                 .set("jmx.port", "9101")
                 .set("confluent.support.metrics.enable", "false")
@@ -135,7 +138,7 @@ class WrongSettingsTest {
     @Test
     void aFolderNameThatTheSystemCannotWriteIsRefused() {
         for (String key : new String[] {"log.dir", "log.dirs", "metadata.log.dir"}) {
-            assertThatThrownBy(() -> Settings.builder().set(key, "a\0b").build())
+            assertThatThrownBy(() -> NodeConfig.builder().set(key, "a\0b").build())
                     .isInstanceOf(SettingsException.class)
                     .hasMessageStartingWith(
                             "wrong value for " + key + ": \"a\0b\" (allowed: a path that can be written");
@@ -144,7 +147,7 @@ class WrongSettingsTest {
 
     @Test
     void keysWithoutEffectShareOneWarning() {
-        Settings settings = Settings.builder()
+        NodeConfig settings = NodeConfig.builder()
                 .set("num.io.threads", "16")
                 .set("log.preallocate", "true")
                 .set("background.threads", "10")
@@ -155,7 +158,7 @@ class WrongSettingsTest {
 
     @Test
     void moreThanOneReplicaCausesAWarning() {
-        Settings settings = Settings.builder(
+        NodeConfig settings = NodeConfig.builder(
                         Map.of("offsets.topic.replication.factor", "3", "default.replication.factor", "2"))
                 .build();
         assertThat(settings.warnings())
@@ -169,7 +172,7 @@ class WrongSettingsTest {
     /** If one heartbeat is lost, the next one comes after the session has ended. The broker is then fenced. */
     @Test
     void aHeartbeatIntervalThatIsTooLongCausesAWarning() {
-        assertThat(Settings.builder()
+        assertThat(NodeConfig.builder()
                         .set("broker.heartbeat.interval.ms", "5000")
                         .build()
                         .warnings())

@@ -2,7 +2,7 @@ package io.ottla.broker.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.net.BoundListener;
 import io.ottla.broker.net.tls.TestStores;
 import java.io.DataOutputStream;
@@ -28,16 +28,16 @@ class ClientAddressesTest {
     @TempDir
     private Path folder;
 
-    private static Settings.Builder listener(String protocol) {
-        return Settings.builder()
+    private static NodeConfig.Builder listener(String protocol) {
+        return NodeConfig.builder()
                 .set("listeners", "OUT://:9092,CONTROLLER://:9093")
                 .set("listener.security.protocol.map", "CONTROLLER:PLAINTEXT,OUT:" + protocol)
                 .set("ssl.keystore.location", "keys.p12")
                 .set("sasl.enabled.mechanisms", "SCRAM-SHA-256");
     }
 
-    private static ClientAddresses addresses(Settings.Builder builder, Map<String, X509Certificate> certificates) {
-        Settings settings = builder.build();
+    private static ClientAddresses addresses(NodeConfig.Builder builder, Map<String, X509Certificate> certificates) {
+        NodeConfig settings = builder.build();
         return new ClientAddresses(settings.network(), settings.controller().quorum(), certificates);
     }
 
@@ -87,7 +87,7 @@ class ClientAddressesTest {
     @Test
     void aListenerWithKerberosAdvertisesTheName() throws IOException {
         String keyTab = writeKeyTab().toString().replace('\\', '/');
-        Settings.Builder settings = listener("SASL_PLAINTEXT")
+        NodeConfig.Builder settings = listener("SASL_PLAINTEXT")
                 .set("sasl.enabled.mechanisms", "GSSAPI")
                 .set(
                         "listener.name.out.gssapi.sasl.jaas.config",

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.data.logs.PartitionHost;
 import io.ottla.broker.dispatch.Calls;
 import io.ottla.broker.net.FrameClient;
@@ -74,7 +74,7 @@ class EarlyServiceTest {
     }
 
     private RunningBroker start(Machine machine) {
-        Settings settings = Settings.builder()
+        NodeConfig settings = NodeConfig.builder()
                 .listen("localhost", 0)
                 .set("log.dirs", data.toString())
                 .set("num.partitions", Integer.toString(PARTITIONS))

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.SettingsBridge;
 import io.ottla.controller.access.AccessKeys;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,7 +61,7 @@ class GuardedMetricsTest {
                 .set("sasl.enabled.mechanisms", "SCRAM-SHA-256")
                 .build();
 
-        assertThat(settings.metricsGuard().hidesNames()).isTrue();
+        assertThat(SettingsBridge.unwrap(settings).metricsGuard().hidesNames()).isTrue();
     }
 
     @Test

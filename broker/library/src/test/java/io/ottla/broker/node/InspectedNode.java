@@ -1,6 +1,6 @@
 package io.ottla.broker.node;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.observe.status.ClusterState;
@@ -21,7 +21,7 @@ public final class InspectedNode {
 
     private final NodeStart start;
 
-    public InspectedNode(Settings settings, Machine machine, Consumer<Throwable> onFatal) {
+    public InspectedNode(NodeConfig settings, Machine machine, Consumer<Throwable> onFatal) {
         start = new NodeStart(settings, machine, onFatal);
     }
 

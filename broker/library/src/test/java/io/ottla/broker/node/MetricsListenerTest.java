@@ -7,6 +7,7 @@ import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.SettingsBridge;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -138,7 +139,8 @@ class MetricsListenerTest {
             assertThatThrownBy(() -> Ottla.start(settings))
                     .isInstanceOf(BrokerStartException.class)
                     .hasMessageStartingWith("metrics cannot be served at " + taken + ": another program has the port");
-            assertThat(settings.storage().metadataLogDir()).doesNotExist();
+            assertThat(SettingsBridge.unwrap(settings).storage().metadataLogDir())
+                    .doesNotExist();
         }
     }
 

@@ -8,6 +8,7 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.SettingsBridge;
 import io.ottla.broker.dispatch.Calls;
 import io.ottla.broker.net.FrameClient;
 import io.ottla.wire.api.ApiKey;
@@ -153,7 +154,7 @@ class OttlaTest {
     @Test
     void aSecondStartWithTheSameTemporaryFolderLeavesTheFirstAlone() throws Exception {
         Settings settings = Settings.embedded();
-        Path folder = settings.storage().logDirs().getFirst();
+        Path folder = SettingsBridge.unwrap(settings).storage().logDirs().getFirst();
         try (Ottla first = Ottla.start(settings);
                 FrameClient client = connect(first)) {
             createByMetadataRequest(client, "before");
@@ -178,7 +179,8 @@ class OttlaTest {
 
             assertThatThrownBy(() -> Ottla.start(settings)).isInstanceOf(BrokerStartException.class);
 
-            assertThat(settings.storage().logDirs().getFirst()).doesNotExist();
+            assertThat(SettingsBridge.unwrap(settings).storage().logDirs().getFirst())
+                    .doesNotExist();
         }
     }
 

@@ -15,7 +15,7 @@ import io.ottla.broker.api.sharestate.ShareStateHandlers;
 import io.ottla.broker.api.streams.StreamsHandlers;
 import io.ottla.broker.api.telemetry.TelemetryHandlers;
 import io.ottla.broker.api.transaction.TransactionHandlers;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.control.link.BrokerCommands;
 import io.ottla.broker.control.quorum.InboundRequests;
 import io.ottla.broker.coordinator.guard.GuardedPartitions;
@@ -60,7 +60,8 @@ class RefusedVersionsTest {
     private static final QuorumInfo NO_LEADER =
             new QuorumInfo(OptionalInt.empty(), 0, OptionalLong.empty(), List.of(), List.of());
 
-    private final Settings settings = Settings.embedded();
+    private final NodeConfig settings =
+            NodeConfig.builder().listen("localhost", 0).temporaryData().build();
     private final DecidingController controller = new DecidingController(settings.configs());
     private final InboundRequests quorum = new InboundRequests(
             Runnable::run,

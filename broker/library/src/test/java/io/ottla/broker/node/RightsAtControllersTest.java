@@ -3,7 +3,7 @@ package io.ottla.broker.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.DecidingController;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.control.quorum.InboundRequests;
 import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.ApiHandler;
@@ -68,7 +68,8 @@ class RightsAtControllersTest {
 
     @Test
     void eachApiChecksTheClientsRights() throws Exception {
-        Settings settings = Settings.embedded();
+        NodeConfig settings =
+                NodeConfig.builder().listen("localhost", 0).temporaryData().build();
         DecidingController controller = new DecidingController(settings.configs());
         InboundRequests quorum = new InboundRequests(Runnable::run, listener -> null);
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.config.GivenKeys;
 import io.ottla.broker.config.KafkaVariables;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.ProvisionSettings;
-import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.peer.client.Topics.NewTopic;
 import io.ottla.broker.provision.plan.Declared;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ottla's own keys are strict, and the variable of wurstmeister's image only warns. */
 class DeclaringSettingsTest {
-    private static List<NewTopic> topics(Settings settings) {
+    private static List<NewTopic> topics(NodeConfig settings) {
         return ProvisionSettings.of(settings).topics().stream()
                 .map(Declared.Topic::toCreate)
                 .toList();
@@ -27,7 +27,7 @@ class DeclaringSettingsTest {
 
     @Test
     void eachPartOfATopicIsOptional() {
-        Settings settings = Settings.builder()
+        NodeConfig settings = NodeConfig.builder()
                 .set("ottla.provision.topics", "a, b:3,c:::compact,delete,d:2:1:compact,deleted,")
                 .build();
 
@@ -45,7 +45,7 @@ class DeclaringSettingsTest {
         String entries = "a:2:1:compact --config=compression.type=snappy,"
                 + "b:1:1 --config retention.ms=5 --config 'flush.ms=7',"
                 + "c:1:1:compact,delete --config=segment.ms=9";
-        Settings settings = Settings.builder()
+        NodeConfig settings = NodeConfig.builder()
                 .given(KafkaVariables.read(Map.of("KAFKA_CREATE_TOPICS", entries)))
                 .build();
 
@@ -68,7 +68,7 @@ class DeclaringSettingsTest {
             files  | missing.yaml       | missing.yaml: there is no such file
             """)
     void aWrongKeyStopsTheStart(String key, String value, String reason) {
-        assertThatThrownBy(Settings.builder().set("ottla.provision." + key, value)::build)
+        assertThatThrownBy(NodeConfig.builder().set("ottla.provision." + key, value)::build)
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContaining(reason);
     }
@@ -82,7 +82,7 @@ class DeclaringSettingsTest {
                 "KAFKA_CREATE_TOPICS_SEPARATOR",
                 separator.equals("\n") ? "$'\\n'" : separator));
 
-        Settings settings = Settings.builder().given(keys).build();
+        NodeConfig settings = NodeConfig.builder().given(keys).build();
 
         assertThat(keys.tellAnything()).isFalse();
         assertThat(topics(settings))
@@ -93,7 +93,7 @@ class DeclaringSettingsTest {
     @ParameterizedTest
     @CsvSource({"1@localhost:2, 1, 1", "1@localhost:2, 3, 3", "'1@localhost:2,2@localhost:3', 1, 3"})
     void onlyASingleNodeLowersTheReplicas(String voters, String replicasOfOffsets, int replicas) {
-        Settings settings = Settings.builder()
+        NodeConfig settings = NodeConfig.builder()
                 .given(KafkaVariables.read(Map.of("KAFKA_CREATE_TOPICS", "a:1:3")))
                 .set("listeners", "PLAINTEXT://localhost:1,CONTROLLER://localhost:2")
                 .set("controller.quorum.voters", voters)

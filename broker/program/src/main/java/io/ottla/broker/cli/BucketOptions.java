@@ -1,6 +1,6 @@
 package io.ottla.broker.cli;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.option.Arguments;
 import io.ottla.option.Option;
@@ -20,11 +20,11 @@ final class BucketOptions {
     private BucketOptions() {}
 
     /** Reads the settings of a broker that has tiered storage. */
-    static Settings settings(Arguments parsed, Map<String, String> variables) {
+    static NodeConfig settings(Arguments parsed, Map<String, String> variables) {
         Optional<Path> config = parsed.value(CONFIG);
         Optional<Path> environment = parsed.value(ENVIRONMENT);
         Path file = config.or(() -> environment).orElseThrow(() -> parsed.wrongUse(CONFIG + " is missing"));
-        Settings settings =
+        NodeConfig settings =
                 new StartOptions(config, environment, Optional.empty(), Optional.empty(), Map.of()).settings(variables);
         if (settings.tier().isEmpty()) {
             throw new SettingsException(

@@ -2,8 +2,8 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.cluster.TestedCluster;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.PropertiesFile;
-import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.config.TestListener;
 import io.ottla.broker.node.machine.Modules;
@@ -187,8 +187,8 @@ final class ClusterProgram extends Command {
             return ExitCode.FAILED;
         }
         String address = "localhost:" + port;
-        List<Settings> settings = cluster.nodes().stream()
-                .map(node -> Settings.builder(PropertiesFile.read(node.settings()))
+        List<NodeConfig> settings = cluster.nodes().stream()
+                .map(node -> NodeConfig.builder(PropertiesFile.read(node.settings()))
                         .set(TestListener.KEY, address)
                         .build())
                 .toList();

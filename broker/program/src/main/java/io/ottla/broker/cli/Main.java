@@ -2,7 +2,8 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Endpoint;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
+import io.ottla.broker.config.SettingsBridge;
 import io.ottla.broker.node.machine.SystemMemory;
 import io.ottla.storage.dirs.MetaProperties;
 import io.ottla.storage.log.StorageFailure;
@@ -54,11 +55,11 @@ public final class Main {
     static final class EmbeddedBroker implements Program.Starter {
 
         @Override
-        public Program.Running start(Settings settings) {
+        public Program.Running start(NodeConfig settings) {
             SystemMemory.processLimit()
                     .ifPresent(bytes ->
                             System.getProperties().putIfAbsent(DirectMemory.PROCESS_LIMIT, Long.toString(bytes)));
-            Ottla broker = Ottla.start(settings, EmbeddedBroker::giveUp);
+            Ottla broker = Ottla.start(SettingsBridge.wrap(settings), EmbeddedBroker::giveUp);
             return new Program.Running() {
                 @Override
                 public List<Endpoint> endpoints() {
@@ -122,7 +123,7 @@ public final class Main {
     /** Listens for signals before the start, since a broker serves its first clients before the start returns. */
     private static final class StoppedBySignal implements Program.Starter {
         @Override
-        public Program.Running start(Settings settings) {
+        public Program.Running start(NodeConfig settings) {
             StopThread stop = new StopThread();
             Runtime.getRuntime().addShutdownHook(stop);
             try {

@@ -15,8 +15,8 @@ import io.ottla.broker.cli.move.StoredRules;
 import io.ottla.broker.cli.move.TierSurvey;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.GivenKeys;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.PropertiesFile;
-import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.config.TrialStart;
 import io.ottla.broker.transfer.stock.HiddenNames;
@@ -82,7 +82,7 @@ final class MoveCheckProgram extends ClientCommand {
             report.addFile(TrialStart.ofKafkasReading(file.orElseThrow(), keys.get()));
             report.add(JvmCheck.of(file.orElseThrow()).findings());
             if (trial.refusals().isEmpty()) {
-                Settings settings = Settings.builder(keys.get()).build();
+                NodeConfig settings = NodeConfig.builder(keys.get()).build();
                 report.useDefaultsOf(keys.get().values());
                 report.add(new NodeCheck(keys.get(), settings, cluster.state()).findings());
                 report.add(MetadataLogCheck.findings(

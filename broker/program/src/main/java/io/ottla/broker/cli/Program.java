@@ -4,7 +4,7 @@ import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.cli.init.EmptyData;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Listener;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.observe.prometheus.MetricsEndpoint;
 import io.ottla.plugin.Distribution;
@@ -31,7 +31,7 @@ final class Program {
 
     /** Starts a broker. */
     interface Starter {
-        Running start(Settings settings);
+        Running start(NodeConfig settings);
     }
 
     /** A running broker, or a running controller without a broker. */
@@ -100,7 +100,7 @@ final class Program {
 
     private Outcome start(CommandLineModel.Request.Start request, Instant since) {
         StartOptions options = request.options();
-        Settings settings;
+        NodeConfig settings;
         List<String> warnings = new ArrayList<>();
         try {
             settings = options.settingsOfNode(environment, warnings);
@@ -137,7 +137,7 @@ final class Program {
         }
     }
 
-    private static String readyLine(Running broker, Settings settings, Instant since) {
+    private static String readyLine(Running broker, NodeConfig settings, Instant since) {
         String place = broker.endpoints().isEmpty()
                 ? "as controller " + settings.node().nodeId()
                 : "at " + broker.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(", "));
@@ -155,7 +155,7 @@ final class Program {
     }
 
     /** The advertised address may be {@code localhost}, although other machines can connect. */
-    private static String reach(Settings settings) {
+    private static String reach(NodeConfig settings) {
         for (Listener listener : settings.network().listeners()) {
             if (listener.host().isEmpty()) {
                 return ", listening on all interfaces";
@@ -174,7 +174,7 @@ final class Program {
                 + "] started (kafka.server.KafkaServer), [KafkaRaftServer nodeId=" + nodeId + "] Kafka Server started";
     }
 
-    private static JsonObject readyJson(Running broker, Settings settings) {
+    private static JsonObject readyJson(Running broker, NodeConfig settings) {
         return new JsonObject()
                 .put("node", settings.node().nodeId())
                 .putTexts(
@@ -193,12 +193,12 @@ final class Program {
                 .put("process", ProcessHandle.current().pid());
     }
 
-    private static String consoleAddress(Running broker, Settings settings) {
+    private static String consoleAddress(Running broker, NodeConfig settings) {
         return (isConsoleEncrypted(settings) ? "https://" : "http://")
                 + broker.console().orElseThrow();
     }
 
-    private static boolean isConsoleEncrypted(Settings settings) {
+    private static boolean isConsoleEncrypted(NodeConfig settings) {
         return settings.consoleListener().isPresent()
                 && settings.consoleSource().securityProtocol().encrypted();
     }

@@ -2,8 +2,9 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.cluster.OttlaCluster;
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.SafeDefaults;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.SettingsBridge;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,7 +92,7 @@ public final class Rehearsal {
     private static void takeOver() throws IOException {
         try (OttlaCluster cluster = OttlaCluster.start(
                 Collections.nCopies(NODES, 0),
-                (id, settings) -> asInService(settings).set("num.partitions", PARTITIONS))) {
+                (id, settings) -> asInService(SettingsBridge.unwrap(settings)).set("num.partitions", PARTITIONS))) {
             int leader = useLeader(cluster);
             Endpoint leaving = cluster.broker(leader).endpoints().getFirst();
             RehearsalClient.writeUntilRefused(leaving.host(), leaving.port(), () -> cluster.stop(leader));
@@ -110,26 +111,26 @@ public final class Rehearsal {
      * Settings with a controller listener, as in Kafka's sample file. This listener needs the code for connections
      * between nodes.
      */
-    private static Settings openToOthers() {
+    private static NodeConfig openToOthers() {
         return onTemporaryData()
                 .set("listeners", "PLAINTEXT://localhost:0,CONTROLLER://localhost:0")
                 .set("controller.quorum.voters", "1@localhost:0")
                 .build();
     }
 
-    private static Settings.Builder onTemporaryData() {
-        return asInService(Settings.builder()).listen("localhost", 0).temporaryData();
+    private static NodeConfig.Builder onTemporaryData() {
+        return asInService(NodeConfig.builder()).listen("localhost", 0).temporaryData();
     }
 
     /** Temporary data implies Kafka's defaults, and the archive would then lack the code for Ottla's. */
-    private static Settings.Builder asInService(Settings.Builder settings) {
+    private static NodeConfig.Builder asInService(NodeConfig.Builder settings) {
         return settings.set(SafeDefaults.KEY, SafeDefaults.OF_OTTLA);
     }
 
     /** Lets the program read all its settings, but starts the broker on a free port and in a temporary folder. */
     private static final class OnTemporaryFolder implements Program.Starter {
         @Override
-        public Program.Running start(Settings given) {
+        public Program.Running start(NodeConfig given) {
             return new Main.EmbeddedBroker().start(onTemporaryData().build());
         }
     }

@@ -2,7 +2,7 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.move.Export;
 import io.ottla.broker.config.KeyPrefix;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.node.machine.ObjectStores;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.tier.TierSettings;
@@ -72,7 +72,7 @@ final class RemoteProgram extends ClientCommand {
     }
 
     private void export(Arguments parsed) throws IOException, InterruptedException {
-        Settings settings = BucketOptions.settings(parsed, System.getenv());
+        NodeConfig settings = BucketOptions.settings(parsed, System.getenv());
         TierSettings tier = settings.tier().orElseThrow();
         try (var connections = connect(parsed);
                 ObjectStore store = ObjectStores.open(tier.store(), new SecureRandom())) {

@@ -4,7 +4,7 @@ import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.cli.restore.Restore;
 import io.ottla.broker.cli.restore.Target;
 import io.ottla.broker.config.KeyPrefix;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.node.machine.ObjectStores;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.tier.TierSettings;
@@ -75,7 +75,7 @@ final class RestoreProgram extends ClientCommand {
     }
 
     /** Returns the problems, and adds the topics that are back to {@code restored}. */
-    private List<String> restore(List<String> topics, Settings settings, Arguments parsed, List<String> restored)
+    private List<String> restore(List<String> topics, NodeConfig settings, Arguments parsed, List<String> restored)
             throws InterruptedException {
         RandomGenerator random = new SecureRandom();
         try (var connections = connect(parsed);

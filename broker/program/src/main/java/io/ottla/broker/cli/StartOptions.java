@@ -4,9 +4,9 @@ import io.ottla.broker.config.DroppedKeys;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.GivenKeys;
 import io.ottla.broker.config.KafkaVariables;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.NodeDefaults;
 import io.ottla.broker.config.PropertiesFile;
-import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,13 +44,13 @@ record StartOptions(
      * @param dropped the keys of {@code environment} that neither apply nor are set by another source
      * @param listenersOfFallback the value of {@code listeners} in {@code environment}; empty if it has none
      */
-    private record Sources(Settings.Builder builder, GivenKeys dropped, String listenersOfFallback) {}
+    private record Sources(NodeConfig.Builder builder, GivenKeys dropped, String listenersOfFallback) {}
 
     /**
      * @param variables the environment of the process
      * @throws SettingsException when the settings are invalid
      */
-    Settings settings(Map<String, String> variables) {
+    NodeConfig settings(Map<String, String> variables) {
         return settings(variables, sources(variables));
     }
 
@@ -60,9 +60,9 @@ record StartOptions(
      * @param warnings gets a line for each kind of setting that the node does not use
      * @throws SettingsException also when the node would not use a key of {@code environment} that restricts access
      */
-    Settings settingsOfNode(Map<String, String> variables, List<String> warnings) {
+    NodeConfig settingsOfNode(Map<String, String> variables, List<String> warnings) {
         Sources sources = sources(variables);
-        Settings settings = settings(variables, sources);
+        NodeConfig settings = settings(variables, sources);
         List<String> missed =
                 sources.dropped().values().isEmpty() ? List.of() : new DroppedKeys(sources.dropped(), settings).check();
         if (!missed.isEmpty()) {
@@ -86,8 +86,8 @@ record StartOptions(
         return environment.isPresent() ? byVariables(variables) : new Sources(byFile(), GivenKeys.of(Map.of()), "");
     }
 
-    private Settings settings(Map<String, String> variables, Sources sources) {
-        Settings.Builder builder = sources.builder();
+    private NodeConfig settings(Map<String, String> variables, Sources sources) {
+        NodeConfig.Builder builder = sources.builder();
         data.ifPresent(builder::data);
         listen.ifPresent(address -> builder.listen(address.host(), address.port()));
         return builder.given(GivenKeys.of(set)).environment(variables).build();
@@ -99,9 +99,9 @@ record StartOptions(
         return "StartOptions" + List.of(config, environment, data, listen, set.keySet());
     }
 
-    private Settings.Builder byFile() {
+    private NodeConfig.Builder byFile() {
         if (config.isEmpty()) {
-            return Settings.builder();
+            return NodeConfig.builder();
         }
         GivenKeys keys = PropertiesFile.read(config.get());
         boolean isAllInOptions = DATA_FOLDERS.stream().anyMatch(set::containsKey)
@@ -112,7 +112,7 @@ record StartOptions(
                     config.get() + " sets no key that Ottla knows; restore the file, or start without --config");
         }
         boolean isAlone = NodeDefaults.isAlone(keys.values()) && NodeDefaults.isAlone(set);
-        return Settings.builder(isAlone ? NodeDefaults.GROUPS_START_AT_ONCE : Map.of())
+        return NodeConfig.builder(isAlone ? NodeDefaults.GROUPS_START_AT_ONCE : Map.of())
                 .given(keys);
     }
 
@@ -122,7 +122,7 @@ record StartOptions(
         GivenKeys fallback = PropertiesFile.read(environment.orElseThrow());
         boolean anythingGiven = ofProcess.tellAnything()
                 || mounted.filter(GivenKeys::tellAnything).isPresent();
-        Settings.Builder builder = Settings.builder(Map.of());
+        NodeConfig.Builder builder = NodeConfig.builder(Map.of());
         Set<String> dropped = new HashSet<>();
         if (!anythingGiven || fallback.byVariables()) {
             builder.given(fallback);

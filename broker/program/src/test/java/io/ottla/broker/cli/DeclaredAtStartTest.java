@@ -15,6 +15,7 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.cluster.OttlaCluster;
 import io.ottla.broker.config.KafkaVariables;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.SettingsBridge;
 import io.ottla.broker.net.LogLines;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Topics;
@@ -173,7 +174,8 @@ class DeclaredAtStartTest {
     void aRefusedTopicOfTheVariableIsOnlyAFinding() {
         var variable = KafkaVariables.read(Map.of("KAFKA_CREATE_TOPICS", "huge:20000,small:2"));
 
-        try (Ottla node = Ottla.start(single().given(variable).build())) {
+        try (Ottla node = Ottla.start(SettingsBridge.wrap(
+                SettingsBridge.unwrap(single()).given(variable).build()))) {
             assertThat(DeclaringUser.at(node).export().out()).contains("small");
             assertThat(status()).contains("declared-missing").doesNotContain("huge");
         }
@@ -249,7 +251,8 @@ class DeclaredAtStartTest {
     @Test
     void aRefusedTopicDoesNotHoldUpTheAutomaticCreationOfOthers() throws Exception {
         var variable = KafkaVariables.read(Map.of("KAFKA_CREATE_TOPICS", "huge:20000,small:2"));
-        try (Ottla node = Ottla.start(single().given(variable).build())) {
+        try (Ottla node = Ottla.start(SettingsBridge.wrap(
+                SettingsBridge.unwrap(single()).given(variable).build()))) {
             var id = firstAnswer("small").topicId();
             DeclaringUser.at(node).ask(brokers -> Topics.delete(brokers, id, 60_000));
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.config.GivenKeys;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.PropertiesFile;
-import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.storage.disk.FileDisk;
@@ -143,7 +143,7 @@ class LocalClusterTest {
         LocalCluster cluster = cluster(1);
         cluster.prepare(false);
 
-        Settings settings = Settings.builder(
+        NodeConfig settings = NodeConfig.builder(
                         PropertiesFile.read(cluster.nodes().getFirst().settings()))
                 .build();
         assertThat(settings.replicasFollowBrokers()).isTrue();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.cli.Program.Outcome;
 import io.ottla.broker.config.Endpoint;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -26,7 +26,7 @@ class ProgramTest {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    private final AtomicReference<Settings> started = new AtomicReference<>();
+    private final AtomicReference<NodeConfig> started = new AtomicReference<>();
     private Map<String, String> environment = Map.of();
 
     private Outcome run(Program.Starter starter, String... args) {
@@ -35,7 +35,7 @@ class ProgramTest {
         return new Program(starter, environment, outStream, errStream).run(Instant.now(), args);
     }
 
-    private Program.Running serve(Settings settings) {
+    private Program.Running serve(NodeConfig settings) {
         started.set(settings);
         return new Program.Running() {
             @Override

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.FormatSettings;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.SettingsException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,12 +61,12 @@ class StartOptionsTest {
                 .containsExactly(folder);
     }
 
-    private static Settings byFile(Path file, Map<String, String> set) {
+    private static NodeConfig byFile(Path file, Map<String, String> set) {
         return new StartOptions(Optional.of(file), Optional.empty(), Optional.empty(), Optional.empty(), set)
                 .settings(Map.of());
     }
 
-    private static String boundHost(Settings settings) {
+    private static String boundHost(NodeConfig settings) {
         return settings.network().listeners().getFirst().host();
     }
 
@@ -74,7 +74,7 @@ class StartOptionsTest {
     void aFileChangesOnlyTheKeysThatItNames() throws IOException {
         Path file = file("server.properties", "num.partitions=3\n");
         Map<String, String> expected =
-                new HashMap<>(Settings.builder().build().configs().given());
+                new HashMap<>(NodeConfig.builder().build().configs().given());
         expected.put("num.partitions", "3");
 
         assertThat(byFile(file, Map.of()).configs().given()).isEqualTo(expected);
@@ -119,7 +119,7 @@ class StartOptionsTest {
                 "KAFKA_BROKER_RACK", "variable",
                 "KAFKA_OTTLA_METRICS_LISTENER", "0.0.0.0:9404");
 
-        Settings settings =
+        NodeConfig settings =
                 options(config, fallback, Map.of("broker.rack", "option")).settings(variables);
 
         assertThat(settings.node().nodeId()).isEqualTo(7);
@@ -132,9 +132,9 @@ class StartOptionsTest {
     void theFallbackAppliesOnlyWhileNothingElseSetsAKey() throws IOException {
         Path fallback = file("fallback", "num.partitions=9\nnode.id=4\n");
 
-        Settings nothingGiven = options(Optional.of(file("empty", "")), fallback, Map.of())
+        NodeConfig nothingGiven = options(Optional.of(file("empty", "")), fallback, Map.of())
                 .settings(Map.of("KAFKA_OPTS", "-Da=b", "CLUSTER_ID", SOME_ID));
-        Settings oneGiven = options(Optional.empty(), fallback, Map.of()).settings(Map.of("KAFKA_NODE_ID", "5"));
+        NodeConfig oneGiven = options(Optional.empty(), fallback, Map.of()).settings(Map.of("KAFKA_NODE_ID", "5"));
 
         assertThat(nothingGiven.broker().defaultPartitions()).isEqualTo(9);
         assertThat(nothingGiven.node().newClusterId()).contains(SOME_ID);
@@ -150,8 +150,8 @@ class StartOptionsTest {
                 file("fallback", "listeners=PLAINTEXT://:9092\nadvertised.listeners=PLAINTEXT://outside:9092\n");
         StartOptions options = options(Optional.empty(), fallback, Map.of());
 
-        Settings oneGiven = options.settings(Map.of("KAFKA_NUM_PARTITIONS", "3"));
-        Settings addressGiven = options.settings(Map.of("KAFKA_LISTENERS", "PLAINTEXT://inside:9092"));
+        NodeConfig oneGiven = options.settings(Map.of("KAFKA_NUM_PARTITIONS", "3"));
+        NodeConfig addressGiven = options.settings(Map.of("KAFKA_LISTENERS", "PLAINTEXT://inside:9092"));
 
         assertThat(oneGiven.network().listeners().getFirst().advertised()).contains(new Endpoint("outside", 9092));
         assertThat(addressGiven.network().listeners().getFirst().advertised()).isEmpty();
@@ -163,8 +163,8 @@ class StartOptionsTest {
         Path fallback = file("fallback", "log.dirs=/volume\n");
         StartOptions options = options(Optional.empty(), fallback, Map.of());
 
-        Settings oneGiven = options.settings(Map.of("KAFKA_PROCESS_ROLES", "broker,controller"));
-        Settings folderGiven = options.settings(Map.of("KAFKA_LOG_DIR", "/elsewhere"));
+        NodeConfig oneGiven = options.settings(Map.of("KAFKA_PROCESS_ROLES", "broker,controller"));
+        NodeConfig folderGiven = options.settings(Map.of("KAFKA_LOG_DIR", "/elsewhere"));
 
         assertThat(oneGiven.storage().logDirs()).containsExactly(Path.of("/volume"));
         assertThat(folderGiven.storage().logDirs()).containsExactly(Path.of("/elsewhere"));
@@ -175,7 +175,7 @@ class StartOptionsTest {
         Path fallback = file("fallback", "num.partitions=9\n");
         Optional<Path> config = Optional.of(file("given", "process.roles=broker,controller\n"));
 
-        Settings settings = options(config, fallback, Map.of()).settings(Map.of());
+        NodeConfig settings = options(config, fallback, Map.of()).settings(Map.of());
 
         assertThat(settings.broker().defaultPartitions()).isEqualTo(1);
     }
@@ -189,7 +189,7 @@ class StartOptionsTest {
                 "KAFKA_PORT", "tcp://10.0.0.1:9092",
                 "KAFKA_SERVICE_HOST", "10.0.0.1");
 
-        Settings settings = options(Optional.empty(), fallback, Map.of()).settings(variables);
+        NodeConfig settings = options(Optional.empty(), fallback, Map.of()).settings(variables);
 
         assertThat(settings.broker().defaultPartitions()).isEqualTo(9);
         assertThat(settings.warnings())
@@ -202,7 +202,7 @@ class StartOptionsTest {
                 "my.env",
                 "CLUSTER_ID=" + SOME_ID + "\r\nexport KAFKA_NUM_PARTITIONS=\"9\"\r\nKAFKA_CFG_BROKER_RACK='R 1'\r\n");
 
-        Settings settings = options(Optional.empty(), file, Map.of()).settings(Map.of("KAFKA_NODE_ID", "5"));
+        NodeConfig settings = options(Optional.empty(), file, Map.of()).settings(Map.of("KAFKA_NODE_ID", "5"));
 
         assertThat(settings.broker().defaultPartitions()).isEqualTo(9);
         assertThat(settings.node().rack()).contains("R 1");
@@ -222,7 +222,7 @@ class StartOptionsTest {
                 Optional.empty(),
                 Map.of("log.retention.hours", "1", "log.dir", "/three"));
 
-        Settings settings = options.settings(Map.of());
+        NodeConfig settings = options.settings(Map.of());
 
         assertThat(settings.configs().topicValues(Map.of()).longValue("retention.ms"))
                 .isEqualTo(3_600_000);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Listener;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.SettingsException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ class VariablesTest {
     @TempDir
     private Path folder;
 
-    private Settings settings(String file, Map<String, String> set, Map<String, String> environment)
+    private NodeConfig settings(String file, Map<String, String> set, Map<String, String> environment)
             throws IOException {
         Path config = Files.writeString(folder.resolve("server.properties"), file);
         return new StartOptions(Optional.of(config), Optional.empty(), Optional.empty(), Optional.empty(), set)
@@ -36,7 +36,7 @@ class VariablesTest {
 
     @Test
     void variablesInAFileAndAnOptionAreReplaced() throws IOException {
-        Settings settings = settings(
+        NodeConfig settings = settings(
                 ENABLED + "num.partitions=${env:PARTITIONS}\n",
                 Map.of("broker.rack", "rack-${env:RACK}"),
                 Map.of("PARTITIONS", "7", "RACK", "b"));

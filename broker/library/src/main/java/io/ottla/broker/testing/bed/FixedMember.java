@@ -1,6 +1,6 @@
 package io.ottla.broker.testing.bed;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.node.RunningBroker;
 import io.ottla.broker.testing.run.Member;
 import io.ottla.broker.testing.run.TestedNode;
@@ -10,12 +10,12 @@ import java.util.function.Consumer;
 /** A broker that has the same settings at each start. */
 public final class FixedMember implements Member {
     private final Testbed testbed;
-    private final Settings settings;
+    private final NodeConfig settings;
     private final Consumer<Throwable> onFatal;
     private volatile TestedNode latest;
     private volatile boolean isRunning;
 
-    public FixedMember(Testbed testbed, Settings settings, Consumer<Throwable> onFatal) {
+    public FixedMember(Testbed testbed, NodeConfig settings, Consumer<Throwable> onFatal) {
         this.testbed = testbed;
         this.settings = settings;
         this.onFatal = onFatal;

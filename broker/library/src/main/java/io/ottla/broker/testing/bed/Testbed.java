@@ -4,7 +4,7 @@ import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.HostNames;
 import io.ottla.broker.config.Listener;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.TestListener;
 import io.ottla.broker.net.BindFailure;
 import io.ottla.broker.node.TemporaryFolders;
@@ -43,14 +43,14 @@ public final class Testbed implements AutoCloseable {
     private final Map<Integer, Map<String, Endpoint>> advertised = new ConcurrentHashMap<>();
 
     /** Starts a broker, and returns when it serves clients. */
-    public TestedNode start(Settings settings, Consumer<Throwable> onFatal) {
+    public TestedNode start(NodeConfig settings, Consumer<Throwable> onFatal) {
         settings.warnings().forEach(LOG::warn);
         TestListener.of(settings)
                 .ifPresent(wanted -> listeners.computeIfAbsent(wanted, any -> listen(wanted, settings)));
         return TestedNode.start(TestListener.advertising(settings, advertisedBy(settings)), faults, onFatal);
     }
 
-    private ControlEndpoint listen(Endpoint wanted, Settings settings) {
+    private ControlEndpoint listen(Endpoint wanted, NodeConfig settings) {
         try {
             return new ControlEndpoint(
                     wanted,
@@ -68,7 +68,7 @@ public final class Testbed implements AutoCloseable {
     }
 
     /** The address of the control, if the settings of a started broker ask for one. */
-    public Optional<Endpoint> endpointOf(Settings settings) {
+    public Optional<Endpoint> endpointOf(NodeConfig settings) {
         return TestListener.of(settings).map(wanted -> listeners.get(wanted).address());
     }
 
@@ -84,7 +84,7 @@ public final class Testbed implements AutoCloseable {
 
     /** A broker registers its addresses only when it starts. */
     private void advertise(SteeredBroker broker, Optional<String> listener, Endpoint address) {
-        Settings settings = broker.node().settings();
+        NodeConfig settings = broker.node().settings();
         List<String> names =
                 settings.network().listeners().stream().map(Listener::name).toList();
         String name = listener.orElse(names.getFirst()).toUpperCase(Locale.ROOT);
@@ -96,7 +96,7 @@ public final class Testbed implements AutoCloseable {
         broker.restore();
     }
 
-    private Map<String, Endpoint> advertisedBy(Settings settings) {
+    private Map<String, Endpoint> advertisedBy(NodeConfig settings) {
         return advertised.computeIfAbsent(settings.node().nodeId(), any -> new ConcurrentHashMap<>());
     }
 

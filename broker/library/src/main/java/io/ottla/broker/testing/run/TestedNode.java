@@ -1,6 +1,6 @@
 package io.ottla.broker.testing.run;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.dispatch.HandlerCall;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.dispatch.OwnCall;
@@ -30,7 +30,7 @@ import java.util.function.Function;
 public final class TestedNode implements AutoCloseable {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 
-    private final Settings settings;
+    private final NodeConfig settings;
     private final Cable cable = new Cable();
     private final List<Server> servers = new ArrayList<>();
     private final CompletableFuture<Void> end = new CompletableFuture<>();
@@ -39,12 +39,12 @@ public final class TestedNode implements AutoCloseable {
     /** Null during the start. */
     private volatile BrokerInsides insides;
 
-    private TestedNode(Settings settings) {
+    private TestedNode(NodeConfig settings) {
         this.settings = settings;
     }
 
     /** Starts a broker, and returns when it serves clients. */
-    public static TestedNode start(Settings settings, FaultBook faults, Consumer<Throwable> onFatal) {
+    public static TestedNode start(NodeConfig settings, FaultBook faults, Consumer<Throwable> onFatal) {
         TestedNode node = new TestedNode(settings);
         node.insides = BrokerInsides.start(settings, real -> node.rigged(real, faults), onFatal);
         return node;
@@ -68,7 +68,7 @@ public final class TestedNode implements AutoCloseable {
         return settings.node().nodeId();
     }
 
-    public Settings settings() {
+    public NodeConfig settings() {
         return settings;
     }
 

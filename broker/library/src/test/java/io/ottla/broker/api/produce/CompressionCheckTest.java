@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.testkit.Guarantee;
@@ -49,7 +49,7 @@ class CompressionCheckTest {
     @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
     @Guarantee("checked-batches")
     void defaultSettingsRefuseBadBatchesAfterManySoundOnes(Compression compression) {
-        requests = new Requests(broker, Settings.builder().build().compressionCheck());
+        requests = new Requests(broker, NodeConfig.builder().build().compressionCheck());
         ByteBuffer endsEarly = statingTwoRecords(compression, 0, 1);
         endsEarly.limit(endsEarly.limit() - 10).putInt(LENGTH_AT, endsEarly.limit() - RecordBatch.LENGTH_PREFIX_SIZE);
 
@@ -128,12 +128,12 @@ class CompressionCheckTest {
 
     @Test
     void theSettingHasADefaultAndRefusesOtherValues() {
-        assertThat(Settings.builder().build().compressionCheck()).isEqualTo(CompressionCheck.ALL);
+        assertThat(NodeConfig.builder().build().compressionCheck()).isEqualTo(CompressionCheck.ALL);
         assertThatThrownBy(() -> settings("true")).hasMessageContainingAll("ottla.compression.check", "sample or all");
     }
 
-    private static Settings settings(String check) {
-        return Settings.builder().set("ottla.compression.check", check).build();
+    private static NodeConfig settings(String check) {
+        return NodeConfig.builder().set("ottla.compression.check", check).build();
     }
 
     private boolean isNextChecked() {

@@ -10,7 +10,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import java.nio.file.Path;
 import java.security.Security;
 import java.time.Instant;
@@ -47,7 +47,7 @@ class BoringSslTest {
     }
 
     private TlsEndpoint open(String... lines) throws Exception {
-        Settings.Builder builder = Settings.builder()
+        NodeConfig.Builder builder = NodeConfig.builder()
                 .set("listeners", "SSL://localhost:0")
                 .set("ssl.keystore.type", "PEM")
                 .set("ssl.keystore.location", openssl.path("node.pem"))
@@ -57,7 +57,7 @@ class BoringSslTest {
             String[] parts = line.split("=", 2);
             builder.set(parts[0], parts[1]);
         }
-        Settings settings = builder.build();
+        NodeConfig settings = builder.build();
         return TlsEndpoint.open(settings.tls(settings.configs()).getFirst(), Runnable::run);
     }
 

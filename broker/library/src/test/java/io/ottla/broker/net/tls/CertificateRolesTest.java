@@ -3,7 +3,7 @@ package io.ottla.broker.net.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.net.LogLines;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("full")
 @Timeout(120)
 class CertificateRolesTest {
-    private final Settings.Builder node = Settings.builder()
+    private final NodeConfig.Builder node = NodeConfig.builder()
             .set("listeners", "OUTSIDE://:1,INSIDE://:2,CONTROLLER://:3")
             .set("listener.security.protocol.map", "OUTSIDE:SSL,INSIDE:SSL,CONTROLLER:SSL")
             .set("inter.broker.listener.name", "INSIDE")
@@ -41,7 +41,7 @@ class CertificateRolesTest {
     }
 
     private TlsEndpoint open(String listener) throws TlsException {
-        Settings settings = node.build();
+        NodeConfig settings = node.build();
         return TlsEndpoint.open(
                 settings.tls(settings.configs()).stream()
                         .filter(tls -> tls.listener().equals(listener))

@@ -3,7 +3,7 @@ package io.ottla.broker.net.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import java.nio.file.Path;
 import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +32,7 @@ class KeyFormsTest {
     }
 
     private TlsEndpoint open(String type, String file) throws TlsException {
-        Settings settings = Settings.builder()
+        NodeConfig settings = NodeConfig.builder()
                 .set("listeners", "SSL://:0")
                 .set("ssl.keystore.type", type)
                 .set("ssl.keystore.location", openssl.path(file))

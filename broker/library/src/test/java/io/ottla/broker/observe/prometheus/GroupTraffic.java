@@ -5,7 +5,7 @@ import io.ottla.broker.api.group.ConsumerProtocol;
 import io.ottla.broker.api.group.DeleteGroupsHandler;
 import io.ottla.broker.api.group.GroupRequests;
 import io.ottla.broker.api.group.OffsetCommitHandler;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
@@ -40,8 +40,8 @@ final class GroupTraffic {
     private final GroupRequests groups;
 
     GroupTraffic() {
-        Settings settings =
-                Settings.builder().set("offsets.topic.num.partitions", "1").build();
+        NodeConfig settings =
+                NodeConfig.builder().set("offsets.topic.num.partitions", "1").build();
         coordinators = new Coordinators<>(
                 new GroupCoordinatorKind(
                         settings.groups(), any -> settings.configs(), new Random(1), (effect, origin) -> {}),

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.Ottla;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.SettingsBridge;
 import io.ottla.broker.net.session.Session;
 import io.ottla.broker.net.tls.TestStores;
 import io.ottla.broker.net.tls.TlsEndpoints;
@@ -174,11 +176,12 @@ class ChangedTlsTest {
                 .set("ottla.console.logins.listener", "OPEN")
                 .set("listener.name.ext.ssl.client.auth", "required")
                 .build();
+        NodeConfig config = SettingsBridge.unwrap(settings);
         var login = new PasswordLogin(SaslMechanism.PLAIN, new Credentials("alice", "secret"));
         Visitor alice = Visitor.loggedIn(Session.ANONYMOUS, Visitor.NEVER, login, true);
 
         try (Ottla broker = Ottla.start(settings);
-                TlsEndpoints tls = TlsEndpoints.open(List.of(settings.tls("EXT", settings.configs())))) {
+                TlsEndpoints tls = TlsEndpoints.open(List.of(config.tls("EXT", config.configs())))) {
             InetSocketAddress address = GuardedBroker.address(broker, 1);
             var home = new ClusterClient.Home(
                     NODE_ID, address, new LongAdder(), tls.of("EXT").map(TlsSockets::new));

@@ -3,7 +3,7 @@ package io.ottla.broker.security.plugin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.security.sasl.ClientLogin;
 import java.util.Base64;
 import java.util.List;
@@ -92,8 +92,8 @@ class OwnLoginPluginsTest {
                 .endsWith("of-handler\0second");
     }
 
-    private static Settings.Builder loggingInBy(String mechanism) {
-        return Settings.builder()
+    private static NodeConfig.Builder loggingInBy(String mechanism) {
+        return NodeConfig.builder()
                 .set("listeners", "SASL_PLAINTEXT://localhost:1,CONTROLLER://localhost:2")
                 .set("listener.security.protocol.map", "SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT")
                 .set("controller.quorum.voters", "1@localhost:2")
@@ -102,7 +102,7 @@ class OwnLoginPluginsTest {
                 .set("sasl.mechanism.inter.broker.protocol", mechanism);
     }
 
-    private static Settings.Builder withTokens() {
+    private static NodeConfig.Builder withTokens() {
         return loggingInBy("OAUTHBEARER")
                 .set(OAUTH + "sasl.jaas.config", OAuthBearerLoginModule.class.getName() + " required;")
                 .set(
@@ -110,14 +110,14 @@ class OwnLoginPluginsTest {
                         OAuthBearerUnsecuredValidatorCallbackHandler.class.getName());
     }
 
-    private static Settings.Builder withPasswords() {
+    private static NodeConfig.Builder withPasswords() {
         return loggingInBy("PLAIN")
                 .set(
                         PLAIN + "sasl.jaas.config",
                         "org.apache.kafka.common.security.plain.PlainLoginModule required username=a password=b user_a=b;");
     }
 
-    private static String firstMessage(Settings.Builder settings) throws Exception {
+    private static String firstMessage(NodeConfig.Builder settings) throws Exception {
         ClientLogin login = settings.build().network().ownLogins().atBrokers().orElseThrow();
         try {
             login.prepare();

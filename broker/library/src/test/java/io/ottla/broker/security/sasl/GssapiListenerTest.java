@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.SettingsBridge;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.dispatch.Calls;
 import io.ottla.broker.net.FrameClient;
@@ -131,7 +132,7 @@ class GssapiListenerTest {
 
     @Test
     void aNodeAsksForATicketOfTheConfiguredService() {
-        ClientLogin login = settings(TestKerberos.login(SERVICE, keyTab))
+        ClientLogin login = SettingsBridge.unwrap(settings(TestKerberos.login(SERVICE, keyTab)))
                 .set("listeners", "SASL_PLAINTEXT://localhost:1,CONTROLLER://localhost:2")
                 .set("listener.security.protocol.map", "SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT")
                 .set("controller.quorum.voters", "1@localhost:2,2@localhost:3")

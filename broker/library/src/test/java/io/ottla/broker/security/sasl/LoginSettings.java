@@ -2,6 +2,7 @@ package io.ottla.broker.security.sasl;
 
 import io.ottla.broker.config.Security;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.SettingsBridge;
 import io.ottla.broker.security.oauth.TestIssuer;
 import io.ottla.broker.security.oauth.TokenUsers;
 
@@ -36,8 +37,12 @@ final class LoginSettings {
     }
 
     SaslSettings ofClients() {
-        return ((Security.Sasl)
-                        builder.build().network().listener("EXT").orElseThrow().security())
+        return ((Security.Sasl) SettingsBridge.unwrap(builder)
+                        .build()
+                        .network()
+                        .listener("EXT")
+                        .orElseThrow()
+                        .security())
                 .logins();
     }
 
@@ -47,7 +52,12 @@ final class LoginSettings {
         set("listener.security.protocol.map", "EXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT");
         set("controller.quorum.voters", "1@localhost:9093,2@localhost:9094");
         set("sasl.mechanism.inter.broker.protocol", mechanism.saslName());
-        return builder.build().network().ownLogins().atBrokers().orElseThrow();
+        return SettingsBridge.unwrap(builder)
+                .build()
+                .network()
+                .ownLogins()
+                .atBrokers()
+                .orElseThrow();
     }
 
     /** Returns the last step of a client's login with this token. */

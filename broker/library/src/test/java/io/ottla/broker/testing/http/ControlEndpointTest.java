@@ -7,6 +7,7 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.cluster.OttlaCluster;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.SettingsBridge;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +64,7 @@ class ControlEndpointTest {
                 .build();
 
         assertThatThrownBy(() -> Ottla.start(second)).hasMessageContaining("ottla.test.listener cannot be opened");
-        assertThat(second.storage().logDirs().getFirst()).doesNotExist();
+        assertThat(SettingsBridge.unwrap(second).storage().logDirs().getFirst()).doesNotExist();
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.ottla.broker.cli.move;
 
 import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.config.ClientSecurity;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.storage.budget.StateBudget;
 import java.io.IOException;
@@ -23,7 +23,7 @@ public record HeapCheck(ClientSecurity security, ClusterSurvey.Result cluster) {
     private static final long HEAP_STEP_MIB = 64;
 
     /** @param node the settings of the node on this machine. Other brokers are then left out */
-    public List<Finding> findings(Optional<Settings> node) {
+    public List<Finding> findings(Optional<NodeConfig> node) {
         List<ClusterFacts.Broker> brokers = cluster.facts().brokers();
         for (ClusterFacts.Broker broker : brokers) {
             if (node.isPresent() && node.get().node().nodeId() == broker.id()) {

@@ -1,8 +1,8 @@
 package io.ottla.broker.cli.move;
 
 import io.ottla.broker.config.GivenKeys;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.PropertiesFile;
-import io.ottla.broker.config.Settings;
 import io.ottla.broker.observe.status.ClusterState;
 import io.ottla.storage.dirs.MetaProperties;
 import java.nio.file.Files;
@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Tells if a file describes a node of this cluster as it runs now. */
-public record NodeCheck(GivenKeys keys, Settings settings, ClusterState cluster) {
+public record NodeCheck(GivenKeys keys, NodeConfig settings, ClusterState cluster) {
 
     public List<Finding> findings() {
         List<Finding> findings = new ArrayList<>(migration(Finding.FILE, keys.values()));

@@ -1,7 +1,7 @@
 package io.ottla.broker.cli.move;
 
 import io.ottla.broker.config.KeyPrefix;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.node.machine.ObjectStores;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.storage.object.ObjectStore;
@@ -21,7 +21,7 @@ import java.util.List;
  *
  * @param tiered the tiered partitions with a replica on this broker
  */
-public record StoreCheck(Settings settings, String clusterId, List<RemotePart> tiered) {
+public record StoreCheck(NodeConfig settings, String clusterId, List<RemotePart> tiered) {
 
     /** The offsets that a partition's leader has in the store only: {@code logStartOffset <= localStartOffset}. */
     public record RemotePart(RemotePartition partition, long logStartOffset, long localStartOffset) {}

@@ -2,7 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.FormatSettings;
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.node.format.FirstVoters;
 import io.ottla.broker.node.format.FolderFormat;
@@ -42,7 +42,7 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
     private static final int QUORUM_PORT = 9093;
 
     /** Settings by their text, since reading them would take longer than a simulated start. */
-    private static final Map<String, Settings> READ = new ConcurrentHashMap<>();
+    private static final Map<String, NodeConfig> READ = new ConcurrentHashMap<>();
 
     /** A way in which a cluster differs from the usual one. */
     enum Trait {
@@ -129,7 +129,7 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
     }
 
     /** @param added a line that overrides all others, or nothing */
-    Settings settings(int id, String added) {
+    NodeConfig settings(int id, String added) {
         String clients = "listeners=PLAINTEXT://" + HOST + id + ":" + BROKER_PORT;
         String text = String.join(
                 "\n",
@@ -163,8 +163,8 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
         return READ.computeIfAbsent(text, ClusterPlan::read);
     }
 
-    private static Settings read(String text) {
-        return Settings.builder(text.lines()
+    private static NodeConfig read(String text) {
+        return NodeConfig.builder(text.lines()
                         .filter(line -> !line.isEmpty())
                         .map(line -> line.split("=", 2))
                         .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (earlier, later) -> later)))

@@ -1,6 +1,6 @@
 package io.ottla.broker.node.simulation;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.controller.raft.OtherHistoryException;
 import io.ottla.storage.disk.sim.Platform;
@@ -89,7 +89,7 @@ final class SimulatedHost {
         return !addedSettings.isEmpty();
     }
 
-    Settings settings() {
+    NodeConfig settings() {
         return cluster.plan().settings(id, addedSettings);
     }
 

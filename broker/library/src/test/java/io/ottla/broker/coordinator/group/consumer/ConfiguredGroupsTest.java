@@ -2,7 +2,7 @@ package io.ottla.broker.coordinator.group.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.coordinator.group.consumer.state.ConfiguredTimings;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
@@ -19,7 +19,7 @@ class ConfiguredGroupsTest {
     /** Before 4.0, Kafka's default settings named the assignors by their classes. */
     @Test
     void assignorsMayBeNamedByKafkasClasses() {
-        BrokerConfigs broker = Settings.builder()
+        BrokerConfigs broker = NodeConfig.builder()
                 .set(
                         "group.consumer.assignors",
                         "org.apache.kafka.coordinator.group.assignor.RangeAssignor,"
@@ -52,7 +52,7 @@ class ConfiguredGroupsTest {
     void aRepeatedTagOfStreamsGroupsGetsAWarning() {
         String key = "group.streams.rack.aware.assignment.tags";
 
-        assertThat(Settings.builder().set(key, "zone,zone").build().warnings())
+        assertThat(NodeConfig.builder().set(key, "zone,zone").build().warnings())
                 .singleElement()
                 .asString()
                 .startsWith(key);

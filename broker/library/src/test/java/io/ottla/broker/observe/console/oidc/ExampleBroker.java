@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.SettingsBridge;
 import io.ottla.broker.observe.console.request.Query;
 import io.ottla.testkit.Checkout;
 import java.io.IOException;
@@ -114,7 +115,9 @@ final class ExampleBroker implements AutoCloseable {
     String checkRenewals(String name) throws Exception {
         AtomicLong clockMs = new AtomicLong(System.currentTimeMillis());
         SingleSignOn signOn = new SingleSignOn(
-                settings.consoleSignOn().orElseThrow(), settings.consoleSource().tokenRules(), clockMs::get);
+                SettingsBridge.unwrap(settings).consoleSignOn().orElseThrow(),
+                SettingsBridge.unwrap(settings).consoleSource().tokenRules(),
+                clockMs::get);
         URI page = URI.create("http://" + broker.consoleEndpoint().orElseThrow() + "/");
         SingleSignOn.Begun begun = signOn.begin(page, List.of());
         Query callback = Query.parse(provider.logIn(begun.providerPage(), "ann"));

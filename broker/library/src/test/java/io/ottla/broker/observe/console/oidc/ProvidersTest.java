@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.SettingsBridge;
 import io.ottla.broker.net.tls.TestStores;
 import io.ottla.broker.observe.console.request.Query;
 import io.ottla.testkit.FreePorts;
@@ -47,7 +48,9 @@ class ProvidersTest {
     private SingleSignOn signOn(Settings.Builder builder) {
         Settings settings = builder.build();
         return new SingleSignOn(
-                settings.consoleSignOn().orElseThrow(), settings.consoleSource().tokenRules(), () -> nowMs);
+                SettingsBridge.unwrap(settings).consoleSignOn().orElseThrow(),
+                SettingsBridge.unwrap(settings).consoleSource().tokenRules(),
+                () -> nowMs);
     }
 
     private Grant logIn(SingleSignOn signOn) throws Exception {
@@ -90,8 +93,8 @@ class ProvidersTest {
             Settings settings = provider.broker()
                     .set("ottla.console.oidc.issuer", "http://127.0.0.1:" + silent.getLocalPort())
                     .build();
-            SingleSignOn signOn =
-                    new SingleSignOn(settings.consoleSignOn().orElseThrow(), Optional.empty(), () -> nowMs, 100);
+            SingleSignOn signOn = new SingleSignOn(
+                    SettingsBridge.unwrap(settings).consoleSignOn().orElseThrow(), Optional.empty(), () -> nowMs, 100);
 
             assertThatThrownBy(() -> logIn(signOn)).hasMessageContaining("no response within 100 ms");
         }
