@@ -62,6 +62,11 @@ final class LeaderCopy {
                 .orElse(FollowState.STOPPED);
     }
 
+    void reportPosition(Partition partition, ShardTurn turn) {
+        fresh.reportPosition(partition.id(), turn);
+        catchUp.reportPosition(partition.id(), turn);
+    }
+
     /** Runs {@code task} when the requests that may still name a removed partition have ended. */
     void afterLastFetch(Partition partition, Runnable task) {
         fresh.afterLastFetch(partition.id(), () -> catchUp.afterLastFetch(partition.id(), task));

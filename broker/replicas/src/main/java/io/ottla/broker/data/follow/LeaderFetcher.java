@@ -344,6 +344,15 @@ final class LeaderFetcher {
         }
     }
 
+    /** Tells the leader if a partition's position has changed without a response. The session leaves idle partitions out. */
+    void reportPosition(ReplicaId id, ShardTurn turn) {
+        CopiedPartition replica = copied.get(id);
+        if (replica != null && replica.state() instanceof FollowState.Fetching && !replica.isWhereItAsked()) {
+            session.include(replica);
+            turn.atEndOfBurst(this::goOn);
+        }
+    }
+
     /** Frees the disk as soon as the leader has, and not only at this broker's next check of the retention. */
     private void deleteBeforeStart(CopiedPartition replica, ShardTurn turn) {
         Partition partition = replica.partition();

@@ -160,6 +160,14 @@ public final class ShardFollower implements PartitionWatcher {
         resume(partition, new GapPermit(), turn);
     }
 
+    /** Tells the leader if the log has lost its oldest segments since the last fetch, or has got them back. */
+    public void reportLogStart(Partition partition, ShardTurn turn) {
+        Followed now = followed.get(partition.name());
+        if (now != null) {
+            copies.get(now.leader()).reportPosition(partition, turn);
+        }
+    }
+
     /** Fetches from the log's end at once. A rebuild passes on the permit that it has earned from the same leader. */
     public void resume(Partition partition, GapPermit permit, ShardTurn turn) {
         if (table.online(partition.name()) == partition) {

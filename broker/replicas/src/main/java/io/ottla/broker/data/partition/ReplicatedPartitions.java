@@ -155,8 +155,14 @@ public final class ReplicatedPartitions {
         }
     }
 
-    /** Moves the log's start past the oldest segments if all replicas lack them. Operators free disks in this way. */
-    private void giveUpLostStart(Partition partition, ShardTurn turn) {
+    /**
+     * Moves the start of a leader's log past the oldest segments if all replicas lack them. Operators free disks in this
+     * way.
+     */
+    public void giveUpLostStart(Partition partition, ShardTurn turn) {
+        if (!led.contains(partition)) {
+            return;
+        }
         PartitionLog log = partition.log();
         long before = log.logStartOffset();
         long start = Math.min(partition.replication().firstOffsetOfFollowers(), log.firstStoredOffset());

@@ -263,6 +263,11 @@ final class TroubledReplica {
 
     private void attemptEnded(RepairOutcome outcome) {
         machine.attemptEnded(outcome, turn.steadyMs());
+        if (isOnline()) {
+            // The fetches of an idle partition would not show that all replicas lack the oldest segments.
+            follower.reportLogStart(partition, turn);
+            table.failures().guarded(partition, turn, () -> table.replicated().giveUpLostStart(partition, turn));
+        }
         if (outcome instanceof RepairOutcome.NoSource none && none.offset() != loggedOffset) {
             loggedOffset = none.offset();
             news.lacksSource(partition, loggedOffset, turn);
