@@ -106,7 +106,7 @@ record BitnamiLogins(BitnamiVariables variables, NodeKeys keys, ListenerReader l
 
     private List<String> list(String variable) {
         return Stream.of(variables.text(variable).orElse("").split("[,;\\s]+"))
-                .map(Spelling::unquoted)
+                .map(SettingValue::unquoted)
                 .filter(part -> !part.isEmpty())
                 .toList();
     }

@@ -126,7 +126,7 @@ final class BitnamiVariables {
 
     /** The value of a variable, without quotes around it. */
     Optional<String> text(String name) {
-        return source(name).map(source -> Spelling.unquoted(source.read()));
+        return source(name).map(source -> SettingValue.unquoted(source.read()));
     }
 
     /** The value of a variable, spelt as in {@code allowed}. */

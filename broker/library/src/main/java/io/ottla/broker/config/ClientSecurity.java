@@ -53,7 +53,7 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogin> lo
     private static ClientSecurity of(Map<String, String> given, TlsSettings.Use use) {
         Map<String, String> keys = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         keys.putAll(given);
-        String name = Spelling.plain(PROTOCOL, keys.getOrDefault(PROTOCOL, "PLAINTEXT"));
+        String name = SettingValue.plain(PROTOCOL, keys.getOrDefault(PROTOCOL, "PLAINTEXT"));
         SecurityProtocol protocol = ListenerReader.protocolNamed(name)
                 .orElseThrow(
                         () -> SettingsException.wrong(PROTOCOL, name, "PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL"));
@@ -63,7 +63,7 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogin> lo
     }
 
     private static ClientLogin login(Map<String, String> keys) {
-        String mechanism = Spelling.plain(MECHANISM, keys.getOrDefault(MECHANISM, "GSSAPI"));
+        String mechanism = SettingValue.plain(MECHANISM, keys.getOrDefault(MECHANISM, "GSSAPI"));
         String jaasOfNode = ListenerKey.prefix(LISTENER) + mechanism.toLowerCase(Locale.ROOT) + "." + JAAS;
         Map<String, String> ofNode = new LinkedHashMap<>(keys);
         ofNode.put(SecurityReader.AT_BROKERS, mechanism);

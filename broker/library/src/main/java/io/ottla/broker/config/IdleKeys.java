@@ -74,7 +74,6 @@ record IdleKeys(NodeKeys keys, ConfigValues values, ListenerReader listeners) {
         // Rules name the groups of their patterns in the same way.
         return hasSign
                 && UnknownKeys.isKnown(key)
-                && !key.equals(TierKeys.CLEANED_PREFIX)
                 && !key.endsWith(".rules")
                 && Pattern.compile(VARIABLE).matcher(value).find();
     }
@@ -121,7 +120,7 @@ record IdleKeys(NodeKeys keys, ConfigValues values, ListenerReader listeners) {
                             + TierKeys.SECRET_KEY);
         }
         for (String key : TierKeys.LOGIN) {
-            if (keys.has(key) && !Spelling.cleaned(keys.get(key)).equals(keys.get(key))) {
+            if (keys.has(key) && !SettingValue.cleaned(keys.get(key)).equals(keys.get(key))) {
                 keys.warnings()
                         .add(key + " is taken literally, with the quotes around it or the separator at its end;"
                                 + " remove them unless they are part of it");

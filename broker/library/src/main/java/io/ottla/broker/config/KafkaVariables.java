@@ -115,7 +115,7 @@ public final class KafkaVariables {
         keys.readFiles();
         listenWhereAdvertised(keys.values);
         Optional<String> clusterId = Stream.concat(Stream.of(CLUSTER_ID), BITNAMI_CLUSTER_IDS.stream())
-                .map(name -> Spelling.plain(name, environment.getOrDefault(name, "")))
+                .map(name -> SettingValue.plain(name, environment.getOrDefault(name, "")))
                 .filter(id -> !id.isBlank())
                 .findFirst();
         return new GivenKeys(keys.values, keys.places, clusterId, !keys.values.isEmpty(), keys.sources, keys.ofBitnami);
@@ -135,7 +135,7 @@ public final class KafkaVariables {
             if (name.startsWith(BITNAMI_PREFIX)) {
                 String plain = PREFIX + name.substring(BITNAMI_PREFIX.length());
                 if (!variables.getOrDefault(isForBitnami ? name : plain, "").isBlank()) {
-                    if (isForBitnami && StoredNames.has(keyOf(name))) {
+                    if (isForBitnami && DataLocations.isKey(keyOf(name))) {
                         refuseTwoPlaces(variables, name, plain);
                     }
                     variables.remove(isForBitnami ? plain : name);
@@ -166,25 +166,7 @@ public final class KafkaVariables {
         }
         if (isKey) {
             String key = spelt(keyOf(name));
-            if (StoredNames.has(key)) {
-                putStoredName(key, line(key, text), name);
-            } else {
-                put(key, value(name, key, text), name);
-            }
-        }
-    }
-
-    /** Kafka's images write the line into a file, which Kafka then reads. */
-    private void putStoredName(String key, String line, String variable) {
-        try {
-            StoredNames.put(
-                    values,
-                    key,
-                    line,
-                    Optional.ofNullable(PropertiesFile.asKafka(line).get(key)));
-            places.put(key, variable);
-        } catch (SettingsException e) {
-            throw e.at(variable);
+            put(key, value(name, key, text), name);
         }
     }
 
@@ -216,7 +198,7 @@ public final class KafkaVariables {
                 addSecret(
                         FILES.get(named),
                         places.remove(named),
-                        Spelling.unquoted(values.remove(named).strip()));
+                        SettingValue.unquoted(values.remove(named).strip()));
             } else if (!UnknownKeys.isKnown(named)
                     && UnknownKeys.isKnown(key)
                     && !values.get(named).isBlank()) {
@@ -247,11 +229,11 @@ public final class KafkaVariables {
 
     private void addSource(String key, String variable, ValueSource source) {
         String text = source.read();
-        if (StoredNames.has(key)) {
-            putStoredName(key, line(key, text.replace("\\", "\\\\")), variable);
-        } else {
-            values.put(key, Spelling.value(key, text));
-        }
+        values.put(
+                key,
+                DataLocations.isKey(key)
+                        ? value(variable, key, text.replace("\\", "\\\\"))
+                        : SettingValue.of(key, text));
         places.put(key, variable);
         sources.put(key, source);
     }
@@ -280,13 +262,18 @@ public final class KafkaVariables {
     /** The line of a properties file that a variable stands for. */
     private static String line(String key, String text) {
         return key + "="
-                + LINE_END.matcher(text.replace("\r\n", "\n")).replaceAll(Spelling.isPlain(key) ? " " : "\\\\n");
+                + LINE_END.matcher(text.replace("\r\n", "\n")).replaceAll(SettingValue.isPlain(key) ? " " : "\\\\n");
     }
 
+    /** Kafka's images write the line of a variable into a file, which Kafka then reads. */
     private static String value(String variable, String key, String text) {
         try {
-            String value = PropertiesFile.parsed(line(key, text)).getOrDefault(key, "");
-            return Spelling.value(key, value);
+            String line = line(key, text);
+            String value = SettingValue.inLine(key, line);
+            if (DataLocations.isKey(key)) {
+                DataLocations.check(Map.of(key, value), PropertiesFile.asKafka(line));
+            }
+            return value;
         } catch (SettingsException e) {
             throw e.at(variable);
         }

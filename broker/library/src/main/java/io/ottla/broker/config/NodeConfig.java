@@ -163,10 +163,7 @@ public record NodeConfig(
         return OttlaKeys.stateBytesMax(configs.given());
     }
 
-    /**
-     * The settings of tiered storage; empty if it is off, or the node is only a controller. The prefix is read as Kafka
-     * does; {@link KeyPrefix} finds the one to use.
-     */
+    /** The settings of tiered storage; empty if it is off, or the node is only a controller. */
     public Optional<TierSettings> tier() {
         return node.isBroker() && (Boolean) configs.get(TierKeys.ENABLE)
                 ? Optional.of(new TierReader(configs.given()).read(configs.values()))
@@ -226,9 +223,6 @@ public record NodeConfig(
         }
 
         public Builder set(String key, String value) {
-            if (key.equals(TierKeys.PREFIX)) {
-                properties.remove(TierKeys.CLEANED_PREFIX);
-            }
             properties.put(key, value);
             places.remove(key);
             sources.remove(key);

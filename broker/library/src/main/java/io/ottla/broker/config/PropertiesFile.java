@@ -14,8 +14,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -53,8 +53,6 @@ public final class PropertiesFile {
     private final Path file;
     private final Map<String, String> values = new LinkedHashMap<>();
     private final Map<String, String> variables = new LinkedHashMap<>();
-    /** The last line of each key that names a place of data. */
-    private final Map<String, String> storedNames = new LinkedHashMap<>();
 
     /** The place of each key or variable, for messages: {@code server.properties, line 3}. */
     private final Map<String, String> places = new LinkedHashMap<>();
@@ -73,7 +71,7 @@ public final class PropertiesFile {
         List<LogicalLine> lines = LogicalLine.of(FileText.plain(text));
         if (isUnicode(text, lines)) {
             lines.forEach(keys::add);
-            keys.addStoredNames(asKafka(text));
+            keys.checkLocations(asKafka(text));
         } else {
             // Kafka reads all files in this encoding.
             String latin = new String(bytes, ISO_8859_1);
@@ -82,7 +80,7 @@ public final class PropertiesFile {
                     .replaceAll(start -> Matcher.quoteReplacement(
                             start.group().replace('\u00A0', ' ').replace("\u00AD", "")));
             LogicalLine.of(withPlainKeys).forEach(keys::add);
-            keys.addStoredNames(trimmed(latin));
+            keys.checkLocations(trimmed(latin));
         }
         return keys.all();
     }
@@ -116,10 +114,9 @@ public final class PropertiesFile {
         }
     }
 
-    private void addStoredNames(Map<String, String> ofKafka) {
+    private void checkLocations(Map<String, String> ofKafka) {
         try {
-            storedNames.forEach(
-                    (key, line) -> StoredNames.put(values, key, line, Optional.ofNullable(ofKafka.get(key))));
+            DataLocations.check(values, ofKafka);
         } catch (SettingsException e) {
             throw e.at(places);
         }
@@ -160,19 +157,23 @@ public final class PropertiesFile {
         boolean isVariable = variable.matches() && KafkaVariables.has(variable.group(1));
         Map<String, String> pair = isVariable ? Map.of(variable.group(1), variable.group(2)) : parsed(plain);
         pair.forEach((name, text) -> {
-            String key = isVariable ? name : Spelling.key(name);
+            String key = isVariable ? name : keyOf(name);
             if (strays.isStray(plain, key, text)) {
                 key = StrayLines.standIn(line.number());
                 values.put(key, "");
             } else if (isVariable) {
                 variables.put(key, text);
-            } else if (StoredNames.has(key)) {
-                storedNames.put(key, plain);
             } else {
-                values.put(key, Spelling.value(key, text));
+                values.put(key, SettingValue.inLine(key, plain));
             }
             places.put(key, place);
         });
+    }
+
+    /** A known key may be written in any letter case. */
+    private static String keyOf(String name) {
+        String lowerCase = name.toLowerCase(Locale.ROOT);
+        return UnknownKeys.isKnown(lowerCase) ? lowerCase : name;
     }
 
     /** Parses a line in the form of Java's properties files; empty for a comment. */
@@ -204,9 +205,6 @@ public final class PropertiesFile {
 
     private GivenKeys all() {
         GivenKeys byVariables = KafkaVariables.read(variables);
-        if (byVariables.values().containsKey(TierKeys.PREFIX)) {
-            values.remove(TierKeys.CLEANED_PREFIX);
-        }
         values.putAll(byVariables.values());
         byVariables.places().forEach((key, variable) -> places.put(key, places.get(variable)));
         return new GivenKeys(

@@ -119,7 +119,7 @@ public final class ProvisionSettings {
     private void addFromVariable() {
         // A separator that is a blank arrives as an empty value.
         String separators = given.getOrDefault(OttlaKeys.CREATE_TOPICS_SEPARATOR, ",");
-        String list = Spelling.cleaned(given.getOrDefault(OttlaKeys.CREATE_TOPICS, ""));
+        String list = SettingValue.cleaned(given.getOrDefault(OttlaKeys.CREATE_TOPICS, ""));
         for (String entry : TopicList.entries(list, separators.isEmpty() ? ", " : separators)) {
             try {
                 add(fitted(TopicList.topic(VARIABLE, entry)));

@@ -13,9 +13,6 @@ final class TierKeys {
     static final String PLUGIN = "remote.log.storage.manager.class.name";
     static final String PREFIX = "rsm.config.key.prefix";
 
-    /** The other reading of {@link #PREFIX}, if it has two. {@link StoredNames} sets it, and {@link KeyPrefix} chooses. */
-    static final String CLEANED_PREFIX = PREFIX + ".cleaned";
-
     static final String STORAGE = "rsm.config.storage.";
     static final String BACKEND = STORAGE + "backend.class";
     static final String ROOT = STORAGE + "root";

@@ -121,7 +121,6 @@ public final class UnknownKeys {
         return ConfigDefinitions.broker().find(key).isPresent()
                 || OttlaKeys.has(key)
                 || UNLISTED.contains(key)
-                || key.equals(TierKeys.CLEANED_PREFIX)
                 || TierKeys.NAMES.contains(key);
     }
 

@@ -39,7 +39,7 @@ public record ValueSource(Optional<String> text, Supplier<String> reader) {
 
     /** The file that a variable such as {@code KAFKA_SSL_KEY_PASSWORD_FILE} names. */
     static ValueSource ofFileVariable(String variable, String path) {
-        return ofFile(Path.of(Spelling.plain(variable, path)), variable, "a file that holds the value");
+        return ofFile(Path.of(SettingValue.plain(variable, path)), variable, "a file that holds the value");
     }
 
     /** The sources of all values that have variables of config providers, by key. Plug-ins are asked only once. */

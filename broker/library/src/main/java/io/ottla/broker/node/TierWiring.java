@@ -1,7 +1,5 @@
 package io.ottla.broker.node;
 
-import io.ottla.broker.BrokerStartException;
-import io.ottla.broker.config.KeyPrefix;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.node.machine.Machine;
@@ -11,12 +9,9 @@ import io.ottla.broker.tier.TierSettings;
 import io.ottla.broker.tier.Tiering;
 import io.ottla.broker.tier.export.ExportGuard;
 import io.ottla.broker.tier.export.Exporter;
-import io.ottla.storage.object.ObjectStore;
 import io.ottla.storage.object.ReadRoom;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.slf4j.LoggerFactory;
 
 /** Tiered storage. A broker without it loads none of its classes. */
 final class TierWiring implements BrokerPart {
@@ -33,26 +28,16 @@ final class TierWiring implements BrokerPart {
 
     private static Tiering open(Node node, TierSettings settings, PartitionService partitions) {
         Machine machine = node.machine();
-        KeyPrefix.Opened bucket = withPrefixOf(machine.openStore(settings.store()), node);
         var environment = new TierEnvironment(
-                bucket.store(),
+                machine.openStore(settings.store()),
                 node.threads()::startPool,
                 machine::steadyMs,
                 node.random(),
                 ReadRoom.ofNode(),
                 node.budget());
-        Tiering opened = new Tiering(bucket.settings(), environment, partitions.partitions(), partitions.views());
+        Tiering opened = new Tiering(settings, environment, partitions.partitions(), partitions.views());
         node.parts().add("Tiered storage", opened::stop);
         return opened;
-    }
-
-    private static KeyPrefix.Opened withPrefixOf(ObjectStore store, Node node) {
-        try {
-            return KeyPrefix.open(node.settings(), store, LoggerFactory.getLogger(TierWiring.class)::warn);
-        } catch (IOException e) {
-            store.close();
-            throw new BrokerStartException(e.getMessage(), e);
-        }
     }
 
     /** Empty if it is off. A lambda that takes the value would load its class even then. */

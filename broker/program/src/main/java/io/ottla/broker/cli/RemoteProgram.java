@@ -1,7 +1,6 @@
 package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.move.Export;
-import io.ottla.broker.config.KeyPrefix;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.node.machine.ObjectStores;
 import io.ottla.broker.peer.client.ClientClock;
@@ -76,9 +75,7 @@ final class RemoteProgram extends ClientCommand {
         TierSettings tier = settings.tier().orElseThrow();
         try (var connections = connect(parsed);
                 ObjectStore store = ObjectStores.open(tier.store(), new SecureRandom())) {
-            var bucket = new Bucket(
-                    store,
-                    new RemoteKeys(KeyPrefix.settle(settings, store, this::say).keyPrefix()));
+            var bucket = new Bucket(store, new RemoteKeys(tier.keyPrefix()));
             var segments = new Export(bucket, settings.configs().given(), connections, ClientClock.REAL)
                     .run(this::say, parsed.has(DRY_RUN));
             output.json(() -> new JsonObject()

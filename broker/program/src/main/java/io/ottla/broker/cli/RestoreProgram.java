@@ -3,7 +3,6 @@ package io.ottla.broker.cli;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.cli.restore.Restore;
 import io.ottla.broker.cli.restore.Target;
-import io.ottla.broker.config.KeyPrefix;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.node.machine.ObjectStores;
 import io.ottla.broker.peer.client.ClientClock;
@@ -78,10 +77,9 @@ final class RestoreProgram extends ClientCommand {
     private List<String> restore(List<String> topics, NodeConfig settings, Arguments parsed, List<String> restored)
             throws InterruptedException {
         RandomGenerator random = new SecureRandom();
+        TierSettings tier = settings.tier().orElseThrow();
         try (var connections = connect(parsed);
-                ObjectStore store =
-                        ObjectStores.open(settings.tier().orElseThrow().store(), random)) {
-            TierSettings tier = KeyPrefix.settle(settings, store, this::say);
+                ObjectStore store = ObjectStores.open(tier.store(), random)) {
             say("Restoring from " + tier.store() + (tier.keyPrefix().isEmpty() ? "" : ", prefix " + tier.keyPrefix()));
             var bucket = new Bucket(store, new RemoteKeys(tier.keyPrefix()));
             if (bucket.topics().isEmpty()

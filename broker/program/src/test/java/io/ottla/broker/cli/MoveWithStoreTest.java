@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node takes over a store in which an earlier broker has left its first records. */
 @Tag("full")
@@ -76,12 +76,17 @@ class MoveWithStoreTest {
         return MoveCheckRun.expecting(exitCode, node.broker.bootstrapServers(), "--config=" + file(lines));
     }
 
-    /** Kafka keeps the quotes, and earlier releases of Ottla have dropped them. */
+    /** Kafka and release 1.4.0 keep the quotes in an empty store, and earlier releases have dropped them. */
     @ParameterizedTest
-    @ValueSource(strings = {"\"shop/live/\"", "shop/live/"})
-    void aPrefixInQuotesFindsTheRecordsOfEitherReading(String stored) throws Exception {
-        String line = PREFIX + ": \"shop/live/\"";
+    @CsvSource(delimiter = '|', textBlock = """
+            "shop/live/" | \\"shop/live/\\"
+            shop/live/   | shop/live/
+            """)
+    void aPrefixInQuotesIsRefusedAndTheAdvisedLineFindsTheRecords(String stored, String advised) throws Exception {
+        String line = PREFIX + "=" + advised;
         try (var before = brokerWithRemoteRecords(stored)) {
+            assertThat(check(2, before, PREFIX + ": \"shop/live/\""))
+                    .contains("line 4: Kafka reads another value for " + PREFIX, "write " + line);
             assertThat(check(0, before, line)).contains("No obstacle");
         }
         var keys = PropertiesFile.read(file(line));
@@ -94,32 +99,6 @@ class MoveWithStoreTest {
             ConsumerRecords<byte[], byte[]> records = consumer.poll(Duration.ofSeconds(45));
 
             assertThat(records)
-                    .first()
-                    .satisfies(first -> assertThat(first.offset()).isZero());
-        }
-    }
-
-    /** The store is empty or unreadable at the start, and has the records of an earlier release afterwards. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aPrefixInQuotesWaitsForItsStore(boolean isUnreadable) throws Exception {
-        brokerWithRemoteRecords("shop/live/").close();
-        Path shop = folder.resolve("bucket/shop");
-        Path away = Files.move(shop, folder.resolve("away"));
-        if (isUnreadable) {
-            Files.writeString(shop, "no folder");
-        }
-        var keys = PropertiesFile.read(file(PREFIX + ": \"shop/live/\""));
-
-        try (var after = new BrokerOnBucket(
-                        folder, settings -> settings.data(folder).given(keys));
-                var consumer = after.consumer("readers")) {
-            Files.deleteIfExists(shop);
-            Files.move(away, shop);
-            consumer.assign(List.of(ORDERS));
-            consumer.seek(ORDERS, 0);
-
-            assertThat(consumer.poll(Duration.ofSeconds(45)))
                     .first()
                     .satisfies(first -> assertThat(first.offset()).isZero());
         }

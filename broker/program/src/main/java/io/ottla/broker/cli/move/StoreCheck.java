@@ -1,6 +1,5 @@
 package io.ottla.broker.cli.move;
 
-import io.ottla.broker.config.KeyPrefix;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.node.machine.ObjectStores;
 import io.ottla.broker.tier.TierSettings;
@@ -29,15 +28,13 @@ public record StoreCheck(NodeConfig settings, String clusterId, List<RemotePart>
     public List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
         if (settings.tier().isPresent()) {
-            TierSettings named = settings.tier().get();
-            try (ObjectStore store = ObjectStores.open(named.store(), new SecureRandom())) {
-                TierSettings tier =
-                        KeyPrefix.settle(settings, store, line -> findings.add(Finding.note(Finding.FILE, line)));
+            TierSettings tier = settings.tier().get();
+            try (ObjectStore store = ObjectStores.open(tier.store(), new SecureRandom())) {
                 check(new Bucket(store, new RemoteKeys(tier.keyPrefix())), findings);
             } catch (IOException e) {
                 findings.add(Finding.obstacle(
                         Finding.FILE,
-                        "Ottla cannot use " + named.store() + ": " + e.getMessage(),
+                        "Ottla cannot use " + tier.store() + ": " + e.getMessage(),
                         "Correct the keys rsm.config.*, and run the check with the broker's credentials."));
             }
         } else if (!tiered.isEmpty()) {

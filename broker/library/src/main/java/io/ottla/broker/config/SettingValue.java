@@ -1,17 +1,15 @@
 package io.ottla.broker.config;
 
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Cleans up the keys and values of a broker's configuration. A key may be in capitals. A value may be in quotes. Commas
- * and semicolons at its end are dropped, since spreadsheets write them for empty cells.
+ * Removes what shells, env files and spreadsheets put around a value: quotes, and commas or semicolons at its end. For
+ * example, {@code "3",,} is read as {@code 3}.
  *
- * <p>Secrets and the values of unknown keys stay unchanged, since any character in them may be intended. {@link
- * StoredNames} reads the keys that name a place of data.
+ * <p>Secrets and the values of unknown keys stay unchanged, since any character in them may be intended.
  */
-final class Spelling {
+final class SettingValue {
     private static final Pattern IN_QUOTES = Pattern.compile(
             "\"((?:[^\"]|\"\")*)\"|'([^']*)'|[\u201C\u201E\u201D]([^\u201C\u201E\u201D]*)[\u201C\u201D]");
 
@@ -19,19 +17,35 @@ final class Spelling {
     private static final Pattern EMPTY_CELLS = Pattern.compile("[,;\\s]+$");
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
 
-    private Spelling() {}
+    /** A line whose last quote or separator has a backslash before it, as in {@code log.dirs=/data\;}. */
+    private static final Pattern ESCAPED_END = Pattern.compile("(?s).*\\\\[\"',;]\\s*");
 
-    static String key(String name) {
-        String usual = name.toLowerCase(Locale.ROOT);
-        return UnknownKeys.isKnown(usual) ? usual : name;
-    }
+    private SettingValue() {}
 
     /**
-     * Cleans up the value of a key. Secrets and the values of unknown keys stay unchanged.
+     * Returns the value in a line of a properties file. The name of a directory or a key prefix may contain quotes and
+     * separators, so an escape at the end of its line keeps them.
      *
      * @throws SettingsException when the intended value is unclear, as in {@code "a" b}
      */
-    static String value(String key, String text) {
+    static String inLine(String key, String line) {
+        String text = PropertiesFile.parsed(line).values().stream().findFirst().orElse("");
+        if (DataLocations.isKey(key) && ESCAPED_END.matcher(line).matches()) {
+            return oneLine(key, text.strip());
+        }
+        return of(key, text);
+    }
+
+    /**
+     * Returns the value that a text without escapes stands for.
+     *
+     * @throws SettingsException when the intended value is unclear
+     */
+    static String of(String key, String text) {
+        if (key.equals(TierKeys.PREFIX)) {
+            // An object's key may begin with a quote.
+            return oneLine(key, cleaned(text));
+        }
         return isPlain(key) ? plain(key, text) : text;
     }
 
@@ -55,7 +69,7 @@ final class Spelling {
     }
 
     /** Returns the value, unless it has a control character or has swallowed the line of a secret. */
-    static String oneLine(String key, String value) {
+    private static String oneLine(String key, String value) {
         Secrets.keyWithin(value).ifPresent(secret -> {
             throw SettingsException.about(
                     key, "the value of " + key + " runs on into " + secret + "; give each key a line of its own");
