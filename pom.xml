@@ -85,7 +85,12 @@
     <!-- Run-time dependencies; docs/dependencies.md gives the reason for each. -->
     <avro.version>1.12.2</avro.version>
     <aws-sdk.version>2.61.10</aws-sdk.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <google-common-protos.version>2.85.0</google-common-protos.version>
+    <jackson.version>3.3.1</jackson.version>
+    <!-- Avro needs Jackson 2. -->
+    <jackson2.version>2.23.1</jackson2.version>
     <jctools.version>4.0.7</jctools.version>
     <jose4j.version>0.9.7</jose4j.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
@@ -93,7 +98,7 @@
     <lz4.version>1.17.1</lz4.version>
     <netty.version>4.2.22.Final</netty.version>
     <oauth2-oidc-sdk.version>11.39.1</oauth2-oidc-sdk.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.37.1</protobuf.version>
@@ -116,7 +121,6 @@
     <flink.version>2.2.1</flink.version>
     <flink-connector-kafka.version>5.0.0-2.2</flink-connector-kafka.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.23.1</jackson.version>
     <jmh.version>1.37</jmh.version>
     <jmx-exporter.version>1.0.1</jmx-exporter.version>
     <junit.version>6.1.3</junit.version>
@@ -158,7 +162,7 @@
     <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</argLine>
   </properties>
 
-  <!-- A version here also replaces that of Kafka's POMs, for plug-ins and for the reference. So Jackson, jose4j and
+  <!-- A version here also replaces that of Kafka's POMs, for plug-ins and for the reference. So Jackson 2, jose4j and
        PCollections get theirs in the modules that use them. -->
   <dependencyManagement>
     <dependencies>
@@ -230,6 +234,21 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>tools.jackson.core</groupId>
+        <artifactId>jackson-core</artifactId>
+        <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jctools</groupId>

@@ -23,17 +23,20 @@ updates:
           - com.google.protobuf:*
           - com.networknt:*
           - com.nimbusds:*
+          - commons-io:*
           - info.picocli:*
           - io.netty:*
           - io.prometheus:*
           - org.apache.avro:*
           - org.bitbucket.b_c:*
+          - org.bouncycastle:*
           - org.jctools:*
           - org.pcollections:*
           - org.slf4j:*
           - org.snakeyaml:*
           - org.xerial.snappy:*
           - software.amazon.awssdk:*
+          - tools.jackson*
       build-and-tests:
         patterns: ["*"]
     ignore:

@@ -110,8 +110,8 @@
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeGroupIds>io.prometheus,org.slf4j</includeGroupIds>
-              <includes>META-INF/LICENSE*,META-INF/NOTICE*</includes>
+              <includeGroupIds>commons-io,io.prometheus,org.bouncycastle,org.slf4j,tools.jackson.core</includeGroupIds>
+              <includes>META-INF/*LICENSE*,META-INF/NOTICE*</includes>
               <fileMappers>
                 <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.FlattenFileMapper"/>
               </fileMappers>
@@ -164,7 +164,8 @@
                   <exclude>*:lz4-java</exclude>
                 </excludes>
               </artifactSet>
-              <!-- Other files, such as those of services and *.proto, would clash with a project's own copies. -->
+              <!-- Other files, such as those of services and *.proto, would clash with a project's own copies. Signatures
+                   would not hold for moved classes. Of a multi-release jar, the classes for the oldest Java stay. -->
               <filters>
                 <filter>
                   <artifact>*:*</artifact>
@@ -172,6 +173,7 @@
                     <include>com/**</include>
                     <include>io/**</include>
                     <include>org/**</include>
+                    <include>tools/**</include>
                     <include>META-INF/MANIFEST.MF</include>
                     <include>META-INF/LICENSE</include>
                     <include>META-INF/NOTICE</include>
@@ -187,6 +189,18 @@
                 </filter>
                 <filter>
                   <artifact>io.prometheus:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>tools.jackson.core:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>commons-io:*</artifact>
                   <excludes>
                     <exclude>META-INF/**</exclude>
                   </excludes>
@@ -231,6 +245,14 @@
                   <shadedPattern>io.ottla.shaded.io.prometheus.</shadedPattern>
                 </relocation>
                 <relocation>
+                  <pattern>org.apache.commons.io.</pattern>
+                  <shadedPattern>io.ottla.shaded.org.apache.commons.io.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.bouncycastle.</pattern>
+                  <shadedPattern>io.ottla.shaded.org.bouncycastle.</shadedPattern>
+                </relocation>
+                <relocation>
                   <pattern>org.jctools.</pattern>
                   <shadedPattern>io.ottla.shaded.org.jctools.</shadedPattern>
                 </relocation>
@@ -258,6 +280,10 @@
                 <relocation>
                   <pattern>slf4j.</pattern>
                   <shadedPattern>io.ottla.shaded.slf4j.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>tools.jackson.</pattern>
+                  <shadedPattern>io.ottla.shaded.tools.jackson.</shadedPattern>
                 </relocation>
               </relocations>
             </configuration>

@@ -17,6 +17,14 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
     <!-- The broker and the tools both have these two jars. Only the commands need picocli, and only ClientRegex needs RE2/J. -->
     <dependency>
       <groupId>info.picocli</groupId>

@@ -149,7 +149,7 @@
                 kafka_2.13,scala-library,scala-logging_2.13,
                 jopt-simple,argparse4j,jackson-core,jackson-databind,jackson-annotations,jackson-dataformat-csv,
                 jackson-datatype-jdk8,re2j,metrics-core,commons-validator,slf4j-api,slf4j-simple,log4j-api,
-                log4j-to-slf4j,jose4j,pcollections,lz4-java,snappy-java,zstd-jni,ottla-broker-text,picocli
+                log4j-to-slf4j,jose4j,pcollections,lz4-java,snappy-java,zstd-jni,ottla-broker-text,picocli,commons-io
               </includeArtifactIds>
               <outputDirectory>${distribution}/tools</outputDirectory>
             </configuration>

@@ -19,7 +19,7 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <version>${jackson.version}</version>
+      <version>${jackson2.version}</version>
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
