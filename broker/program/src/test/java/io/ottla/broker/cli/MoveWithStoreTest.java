@@ -89,10 +89,10 @@ class MoveWithStoreTest {
                     .contains("line 4: Kafka reads another value for " + PREFIX, "write " + line);
             assertThat(check(0, before, line)).contains("No obstacle");
         }
-        var keys = PropertiesFile.read(file(line));
+        String prefix = PropertiesFile.read(file(line)).values().get(PREFIX);
 
         try (var after = new BrokerOnBucket(
-                        folder, settings -> settings.data(folder).given(keys));
+                        folder, settings -> settings.data(folder).set(PREFIX, prefix));
                 var consumer = after.consumer("readers")) {
             consumer.assign(List.of(ORDERS));
             consumer.seek(ORDERS, 0);
