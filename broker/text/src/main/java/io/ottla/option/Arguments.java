@@ -10,8 +10,21 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** The parsed arguments of a command, or of one of its steps. An option of another step counts as not given. */
-public record Arguments(ParseResult parsed) {
+/**
+ * The parsed arguments of a command, or of one of its steps. An option of another step counts as not given.
+ *
+ * @param added options from elsewhere than the command line, such as from a profile. They count as given
+ */
+public record Arguments(ParseResult parsed, Optional<Arguments> added) {
+
+    public Arguments(ParseResult parsed) {
+        this(parsed, Optional.empty());
+    }
+
+    /** Returns these arguments, with the other options where the command line lacks them. */
+    public Arguments plus(Arguments other) {
+        return new Arguments(parsed, Optional.of(other));
+    }
 
     /** The name of the step, such as "create" in {@code ottla topics create}; without steps, that of the command. */
     public String step() {
@@ -130,6 +143,7 @@ public record Arguments(ParseResult parsed) {
                         .filter(given -> given.paramLabel().equals(option.toString()))
                         .findFirst()
                         .map(ArgSpec.class::cast)
-                : Optional.ofNullable(parsed.matchedOption(option.toString()));
+                : Optional.<ArgSpec>ofNullable(parsed.matchedOption(option.toString()))
+                        .or(() -> added.flatMap(other -> other.matched(option)));
     }
 }

@@ -77,7 +77,7 @@ public final class Usage {
     public Usage step(String name, Usage step) {
         steps.put(name, step);
         spec.addSubcommand(name, step.spec);
-        // The launcher adds a profile's options, which would otherwise be blamed for a missing step.
+        // Without a step, the error is to name the steps, and not the first option.
         return parser(parser -> parser.stopAtUnmatched(true).unmatchedArgumentsAllowed(true));
     }
 

@@ -16,9 +16,6 @@ enum Addition {
             "io.ottla.tools.encode.EncodingProducer",
             AddedOptions.FOR_ENCODING);
 
-    /** Set if the user has called a link with the name of Kafka's script, whose output stays as it is in Kafka. */
-    static final String BY_LINK = "ottla.tool.link";
-
     private static final int WRONG_USE = 2;
 
     private final String ofKafka;
@@ -35,17 +32,17 @@ enum Addition {
     }
 
     /** Returns the main class that a tool's arguments ask for. Ends the process if they do not go together. */
-    static String mainClass(String tool, ToolArguments arguments) {
+    static String mainClass(ToolCall call, ToolArguments arguments) {
         for (Addition addition : values()) {
-            if (addition.ofKafka.equals(tool)) {
-                return addition.choose(arguments);
+            if (addition.ofKafka.equals(call.mainClass())) {
+                return addition.choose(call, arguments);
             }
         }
-        return tool;
+        return call.mainClass();
     }
 
-    private String choose(ToolArguments arguments) {
-        if (arguments.has("--help") && !Boolean.getBoolean(BY_LINK)) {
+    private String choose(ToolCall call, ToolArguments arguments) {
+        if (arguments.has("--help") && call.calledBy() != ToolCall.CalledBy.LINK) {
             // Kafka's tool prints its help there, too.
             Usage added = new Usage().section("Ottla adds these options to those of Kafka's tool below:", options);
             System.err.println(added.help("").strip() + "\n");

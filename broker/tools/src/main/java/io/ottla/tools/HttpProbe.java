@@ -2,7 +2,7 @@ package io.ottla.tools;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.ottla.tools.command.Program;
+import io.ottla.option.profile.Profiles;
 import java.io.DataInputStream;
 import java.io.File;
 import java.io.FileInputStream;
@@ -70,7 +70,7 @@ final class HttpProbe {
             if (notRefusing.decrementAndGet() == 0 && waitsForBroker) {
                 System.err.println("ottla: nothing listens at " + server
                         + " so far; start the broker, or name another broker of the cluster by --bootstrap-server"
-                        + Program.orProfile());
+                        + Profiles.adviceIfUnused());
             }
             return;
         } catch (IOException | IllegalArgumentException toldByTheTool) {

@@ -1,6 +1,11 @@
 package io.ottla.tools;
 
 import io.ottla.option.KafkaOptions;
+import io.ottla.option.WrongUseException;
+import io.ottla.option.profile.Profiles;
+import io.ottla.tools.ToolCall.CalledBy;
+import io.ottla.tools.command.FailedException;
+import io.ottla.tools.command.Program;
 import io.ottla.tools.probe.SecurityProbe;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -9,13 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Runs the main class in the property {@code ottla.tool}, with plain errors for wrong arguments and addresses. */
+/** Runs the program of a {@link ToolCall}: with its profile and its guard, and with plain errors for wrong arguments. */
 public final class Tool {
-    static final String MAIN_CLASS = "ottla.tool";
-
-    /** Set if the user has called a tool by its short name, such as {@code ottla consume}. */
-    static final String BY_SHORT_NAME = "ottla.tool.short";
-
     private static final Map<String, String> OF_SHORT_NAMES = Map.of(
             "org.apache.kafka.tools.consumer.ConsoleConsumer", "io.ottla.tools.shortname.ConsumerTool",
             "org.apache.kafka.tools.ConsoleProducer", "io.ottla.tools.shortname.ProducerTool");
@@ -51,18 +51,43 @@ public final class Tool {
     private Tool() {}
 
     public static void main(String[] args) throws Throwable {
-        ToolArguments arguments = new ToolArguments(List.of(args));
-        String named = System.getProperty(MAIN_CLASS);
-        String chosen = Addition.mainClass(named, arguments);
+        run(ToolCall.ofLauncher(), List.of(args));
+    }
+
+    static void run(ToolCall call, List<String> typed) throws Throwable {
+        List<String> words = typed;
+        try {
+            if (ClusterArguments.asksCluster(call)) {
+                words = new ClusterArguments(call, words).resolve(Profiles.ofUser(), Program::say);
+            }
+            if (ToolGuard.isNeeded(call, words)) {
+                words = SettingsCopy.readableByChild(words);
+                if (!ToolGuard.allows(call, words)) {
+                    System.exit(FAILED);
+                }
+            }
+            if (call.isOfKafka()) {
+                words = SettingsCopy.withoutByteOrderMark(words);
+            }
+        } catch (WrongUseException | FailedException refusal) {
+            Program.say(refusal.getMessage());
+            System.exit(refusal instanceof WrongUseException ? WRONG_USE : FAILED);
+        }
+        start(call, words);
+    }
+
+    private static void start(ToolCall call, List<String> words) throws Throwable {
+        ToolArguments arguments = new ToolArguments(words);
+        String chosen = Addition.mainClass(call, arguments);
         Optional<String> mistake = arguments.mistake(!chosen.startsWith("io.ottla."));
         if (mistake.isPresent()) {
             System.err.println("ottla: " + mistake.get());
             System.exit(OWN_COMMAND.matcher(chosen).matches() ? WRONG_USE : FAILED);
         }
-        if (!named.startsWith("io.ottla.") && !Boolean.getBoolean(Addition.BY_LINK)) {
+        if (call.isOfKafka() && call.calledBy() != CalledBy.LINK) {
             TerminalFilter.install();
         }
-        boolean isShort = Boolean.getBoolean(BY_SHORT_NAME);
+        boolean isShort = call.calledBy() == CalledBy.SHORT;
         String main = isShort ? OF_SHORT_NAMES.getOrDefault(chosen, chosen) : chosen;
         boolean isShortAdminTool = isShort && !main.startsWith("io.ottla.");
         if (isShort && SHORT_FORMS.containsKey(main) && arguments.has("--help|-h")) {
@@ -73,7 +98,7 @@ public final class Tool {
         PlainErrors errors = new PlainErrors(System.err, isShortAdminTool);
         System.setErr(errors);
         Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> failure.printStackTrace(System.err));
-        HttpProbe.start(List.of(args), !OWN_COMMAND.matcher(main).matches());
+        HttpProbe.start(words, !OWN_COMMAND.matcher(main).matches());
         if (isShortAdminTool) {
             // Our own main classes start the probe themselves, with the settings that their client gets.
             arguments.clientSettings().ifPresent(SecurityProbe::start);
@@ -81,7 +106,7 @@ public final class Tool {
         if (main.equals(OwnTopicKeys.TOOL)) {
             OwnTopicKeys.allow(arguments);
         }
-        String[] passed = isShortAdminTool ? guarded(main, args) : args;
+        String[] passed = (isShortAdminTool ? guarded(main, words) : words).toArray(String[]::new);
         ReportedErrors reported = new ReportedErrors(System.out);
         if (isShortAdminTool && arguments.has("--?(reset-offsets|delete-offsets|delete)")) {
             System.setOut(reported);
@@ -95,10 +120,9 @@ public final class Tool {
         }
     }
 
-    /** The launcher has run the guard, which alone knows {@code --force}. */
-    private static String[] guarded(String main, String[] args) {
-        KafkaOptions options = KafkaOptions.of(List.of(args));
-        return options.forTool(main.equals(OwnTopicKeys.TOOL) && !options.has("create"))
-                .toArray(String[]::new);
+    /** Only the guard knows {@code --force}. */
+    private static List<String> guarded(String main, List<String> words) {
+        KafkaOptions options = KafkaOptions.of(words);
+        return options.forTool(main.equals(OwnTopicKeys.TOOL) && !options.has("create"));
     }
 }

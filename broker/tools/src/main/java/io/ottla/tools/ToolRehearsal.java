@@ -1,5 +1,7 @@
 package io.ottla.tools;
 
+import io.ottla.option.profile.Profiles;
+import io.ottla.tools.ToolCall.CalledBy;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -19,6 +21,14 @@ public final class ToolRehearsal {
 
     private static final String READY = "rehearsal broker: ";
 
+    /** In place of the launcher, an empty script allows each change. */
+    private static final String NO_GUARD = "/dev/null";
+
+    private static final ToolCall READ =
+            new ToolCall("read", "io.ottla.tools.read.ReadCommand", CalledBy.LONG, NO_GUARD);
+    private static final ToolCall WRITE =
+            new ToolCall("write", "io.ottla.tools.write.WriteCommand", CalledBy.LONG, NO_GUARD);
+
     /** The options that lead to the broker, as the class {@code RehearsalBroker} describes them. */
     private final List<List<String>> ways;
 
@@ -33,7 +43,6 @@ public final class ToolRehearsal {
     public static void main(String[] args) throws Throwable {
         // bin/ottla starts the tools with the same option. So the archive also gets the classes that this option needs.
         System.setProperty("javax.management.builder.initial", LateBeans.class.getName());
-        System.setProperty(Tool.BY_SHORT_NAME, "true");
         Process broker = startBroker(args[0]);
         try (BufferedReader lines = broker.inputReader()) {
             new ToolRehearsal(waysIn(lines)).run();
@@ -87,10 +96,10 @@ public final class ToolRehearsal {
         for (List<String> way : ways) {
             System.setIn(new ByteArrayInputStream("three\n".getBytes(StandardCharsets.UTF_8)));
             // Without --plain, the command would look for a registry at a port that is not the broker's.
-            run(way, "io.ottla.tools.write.WriteCommand", TOPIC, "--plain");
-            run(way, "io.ottla.tools.read.ReadCommand", TOPIC);
+            run(way, WRITE, TOPIC, "--plain");
+            run(way, READ, TOPIC);
         }
-        run(ways.getFirst(), "io.ottla.tools.read.ReadCommand", TOPIC, "--json", "--last", "1");
+        run(profileOf(ways.getFirst()), READ, TOPIC, "--json", "--last", "1");
         run(
                 "consumer.ConsoleConsumer",
                 "--topic",
@@ -116,17 +125,25 @@ public final class ToolRehearsal {
         run("ConfigCommand", "--describe", "--entity-type", "topics", "--entity-name", TOPIC);
     }
 
+    /** Returns the option for a profile with the address of a way without security. */
+    private static List<String> profileOf(List<String> way) throws IOException {
+        Path file = Files.createTempFile("profiles", null);
+        Files.writeString(file, "[rehearsal]\n" + way.getFirst().substring("--".length()));
+        System.setProperty(Profiles.PATH_PROPERTY, file.toString());
+        return List.of("--profile=rehearsal");
+    }
+
     private void run(String tool, String... options) throws Throwable {
-        run(ways.getFirst(), "org.apache.kafka.tools." + tool, options);
+        String name = tool.equals("TopicCommand") ? "kafka-topics" : "kafka-tool";
+        run(ways.getFirst(), new ToolCall(name, "org.apache.kafka.tools." + tool, CalledBy.SHORT, NO_GUARD), options);
     }
 
     /** Runs one tool as its script would, and then the tool's shutdown hooks. */
-    private void run(List<String> way, String mainClass, String... options) throws Throwable {
+    private void run(List<String> way, ToolCall call, String... options) throws Throwable {
         List<String> arguments = new ArrayList<>(way);
         arguments.addAll(List.of(options));
         try {
-            System.setProperty(Tool.MAIN_CLASS, mainClass);
-            Tool.main(arguments.toArray(new String[0]));
+            Tool.run(call, arguments);
         } catch (ToolEnded e) {
             // The first code counts: some tools catch ToolEnded, and then exit again with another code.
             if (exitCodes.isEmpty() || exitCodes.getFirst() != 0) {

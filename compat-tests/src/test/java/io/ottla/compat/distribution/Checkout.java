@@ -1,5 +1,8 @@
 package io.ottla.compat.distribution;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
 import io.ottla.compat.Installation;
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
@@ -68,6 +71,7 @@ record Checkout(Path root) {
         }
         Files.createFile(root.resolve("pom.xml"));
         Files.createFile(root.resolve("builds"));
+        Files.copy(Installation.ottlaHome().resolve("tools/classes"), root.resolve("broker/tools/classes"));
         Files.writeString(root.resolve("jdk/release"), "JAVA_VERSION=\"25\"\n");
         Files.writeString(root.resolve("jdk/bin/java"), JAVA).toFile().setExecutable(true);
         Files.writeString(root.resolve("jdk/bin/mvn"), MAVEN).toFile().setExecutable(true);
@@ -114,6 +118,6 @@ record Checkout(Path root) {
     Path touch(String name) throws IOException {
         Path file = root.resolve(name);
         Files.createDirectories(file.getParent());
-        return Files.setLastModifiedTime(Files.writeString(file, ""), FileTime.from(Instant.now()));
+        return Files.setLastModifiedTime(Files.writeString(file, "", CREATE, APPEND), FileTime.from(Instant.now()));
     }
 }

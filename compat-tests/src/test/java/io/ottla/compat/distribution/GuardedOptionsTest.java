@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The launcher runs the guards of the short forms before Kafka's tools, but only for the tools' short names. */
+/** The guards of the short forms run before Kafka's tools, but only for the tools' short names. */
 class GuardedOptionsTest {
     private Target broker;
 

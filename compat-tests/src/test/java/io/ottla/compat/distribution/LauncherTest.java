@@ -97,12 +97,15 @@ class LauncherTest {
                         "ottla random-uuid");
     }
 
-    @Test
-    void anUnknownCommandIsNamed() {
-        ToolResult misspelt = launch("OTTLA_JAVA_HOME=/none", "strt");
+    @ParameterizedTest
+    @CsvSource({"strt, start", "topcis, topics", "log-dirs, kafka-log-dirs", "kafka-acl, kafka-acls"})
+    void anUnknownCommandIsNamed(String typed, String meant) {
+        ToolResult misspelt = launch("A=b", typed);
 
         assertThat(misspelt.exitCode()).isEqualTo(2);
-        assertThat(misspelt.errors()).contains("there is no command 'strt'").hasLineCount(1);
+        assertThat(misspelt.errors())
+                .contains("there is no ", typed, "(did you mean " + meant + "?)")
+                .hasLineCount(1);
     }
 
     @Test

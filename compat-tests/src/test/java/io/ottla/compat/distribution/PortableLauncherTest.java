@@ -15,11 +15,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the launcher with only what macOS has: the original awk, bash as sh, and programs without GNU's options. */
+/** Runs the launcher with only what macOS has: bash as sh, and programs without GNU's options. */
 class PortableLauncherTest {
     /** Each program that the launcher may use, with the letters of its options. */
     private static final String PROGRAMS =
-            "awk:f bash: cat: cksum: dirname: env:u grep:Eeqs head:cn locale: mkdir:p mv:f readlink: rm:fr sed:n sh: sleep: tr:d uname:mn wc:c";
+            "bash: cat: cksum: dirname: env:u grep:Eeqs head:cn locale: mkdir:p mv:f readlink: rm:fr sed:n sh: sleep: uname:mn wc:c";
 
     /** Notes any other option. With the variable, GNU's programs take no option after an operand. */
     private static final String GUARD = """
@@ -51,7 +51,7 @@ class PortableLauncherTest {
         refused = Files.createFile(folder.resolve("refused"));
         for (String program : PROGRAMS.split(" ", -1)) {
             String[] parts = program.split(":", -1);
-            String real = Map.of("awk", "original-awk", "sh", "bash").getOrDefault(parts[0], parts[0]);
+            String real = parts[0].equals("sh") ? "bash" : parts[0];
             script("usr/bin/" + parts[0], GUARD.formatted(parts[1], refused, System.getenv("PATH"), real));
         }
         variables.put("PATH", folder.resolve("usr/bin").toString());
@@ -65,20 +65,16 @@ class PortableLauncherTest {
     }
 
     @Test
-    void namesAreSuggestedAndCompleted() {
-        assertThat(ottla("strat")).contains("did you mean start?");
-        assertThat(ottla("check", "--wiat")).contains("did you mean --wait?");
-        assertThat(ottla("__complete", "--", "check")).contains("--wait\n--json\n");
+    void commandsReachJava() {
+        assertThat(ottla("--profile", "a", "topics", "--list")).contains("tools.Tool --profile=a --list");
+        assertThat(ottla("__complete", "--", "check")).contains("Commands __complete -- check");
     }
 
     @Test
-    void profilesAndFilesOfArgumentsAreRead() throws IOException {
-        Path profiles = Files.createDirectory(folder.resolve("ottla")).resolve("profiles");
-        Files.writeString(profiles, "\uFEFFuse = a\r\n[a]\r\nbootstrap-server =\u00a0localhost:1\r\n");
-        Path arguments = Files.writeString(folder.resolve("arguments"), "--bootstrap-server localhost:2\n");
-
-        assertThat(ottla("topics", "--list")).contains("--bootstrap-server localhost:1 --list");
-        assertThat(ottla("status", "@" + arguments)).contains("status @");
+    void fixedTextsNeedNoJava() {
+        assertThat(ottla("help")).contains("ottla start").doesNotContain("/bin/java");
+        assertThat(ottla("completion", "bash")).contains("complete -o default").doesNotContain("/bin/java");
+        assertThat(ottla("check", "--wiat")).contains("--wait").doesNotContain("/bin/java");
     }
 
     @Test

@@ -42,8 +42,6 @@ final class ApplyProgram extends ClientCommand {
             Option.path("--secrets", "DIR", "A folder with passwords, each in the file NAME/KEY.");
     private static final Option<Integer> MAX_REPLICAS = Option.integer(
             "--max-replicas", "N", "Lowers replicas and min.insync.replicas to N, for a smaller cluster.");
-    private static final Option<Boolean> DRY_RUN =
-            Option.flag("--dry-run", "Prints the changes and lets the cluster check them, but makes none.");
     private static final Option<Boolean> CHECK =
             Option.flag("--check", "Prints the differences, and exits with 1 if there are any.");
     private static final Option<Boolean> FORCE =
@@ -79,7 +77,19 @@ final class ApplyProgram extends ClientCommand {
                         "Makes topics, users and the settings of groups match those in files.",
                         "Takes Strimzi's KafkaTopic and KafkaUser. Never deletes a topic or a user.")
                 .exitCodes("0 success, 1 refused, failed or different, 2 wrong option or file")
-                .with(FILE, SECRETS, MAX_REPLICAS, DRY_RUN, CHECK, FORCE, WAIT);
+                .with(
+                        FILE,
+                        SECRETS,
+                        MAX_REPLICAS,
+                        DRY_RUN.describedAs("Prints the changes and lets the cluster check them, but makes none."),
+                        CHECK,
+                        FORCE,
+                        WAIT);
+    }
+
+    @Override
+    boolean mayChangeCluster(Arguments parsed) {
+        return !parsed.has(DRY_RUN) && !parsed.has(CHECK);
     }
 
     @Override

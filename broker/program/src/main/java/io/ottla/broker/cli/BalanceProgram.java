@@ -25,7 +25,6 @@ final class BalanceProgram extends ClientCommand {
 
     private static final Option<Boolean> APPLY =
             Option.flag("--apply", "Makes the moves. After Ctrl-C, the same command goes on.");
-    private static final Option<Boolean> DRY_RUN = Option.flag("--dry-run", "Only shows the moves, even with --apply.");
     private static final Option<Long> THROTTLE =
             CopyOptions.throttle("Limits the copies that each broker sends, and those that it receives");
     private static final Option<Integer> KEEP_FREE = Option.integer(
@@ -69,7 +68,7 @@ final class BalanceProgram extends ClientCommand {
 
     private static Usage command(String description) {
         return client(description, "Changes nothing without --apply. Works on Kafka, too.")
-                .with(APPLY, DRY_RUN, THROTTLE, KEEP_FREE);
+                .with(APPLY, DRY_RUN.describedAs("Only shows the moves, even with --apply."), THROTTLE, KEEP_FREE);
     }
 
     private static long measureMs(String typed) {
@@ -94,6 +93,11 @@ final class BalanceProgram extends ClientCommand {
         }
         parsed.require(!parsed.has(TOPIC), TOPIC + " needs " + REPLICAS);
         return new Goal.Even(parsed.valueOr(MEASURE, Goal.Even.USUAL_MEASURE_MS));
+    }
+
+    @Override
+    boolean mayChangeCluster(Arguments parsed) {
+        return parsed.has(APPLY);
     }
 
     @Override

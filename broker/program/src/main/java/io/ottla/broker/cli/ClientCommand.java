@@ -10,15 +10,19 @@ import io.ottla.broker.peer.PeerAddress;
 import io.ottla.option.Arguments;
 import io.ottla.option.Option;
 import io.ottla.option.Usage;
+import io.ottla.option.profile.ClusterOptions;
+import io.ottla.option.profile.Profile;
+import io.ottla.option.profile.Profiles;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The common parts of the commands that ask a running cluster. The launcher turns a profile into their options. */
+/** The common parts of the commands that ask a running cluster. */
 abstract class ClientCommand extends Command {
     static final Option<List<Endpoint>> SERVERS = Option.of(
                     "--bootstrap-server",
@@ -30,9 +34,15 @@ abstract class ClientCommand extends Command {
     static final Option<Path> COMMAND_CONFIG =
             Option.path("--command-config", "FILE", "A client's settings for TLS and the login, as for Kafka's tools.");
 
-    /** The launcher takes this option off the command line. It gets here only from a file of arguments. */
-    private static final Option<String> PROFILE = Option.of(
-            "--profile", "NAME", ClientCommand::refuseProfile, "Takes the address and the login from this profile.");
+    /** Of several profiles, the last counts. */
+    private static final Option<List<String>> PROFILE = Option.text(
+                    "--profile", "NAME", "Takes the address and the login from this profile.")
+            .repeated();
+
+    static final Option<Boolean> DRY_RUN =
+            Option.flag("--dry-run", "Shows the change and its harms, and changes nothing.");
+
+    private static final Set<String> READING_STEPS = Set.of("list", "describe", "status", "validate");
 
     private static final String SERVERS_KEY = "bootstrap.servers";
     private static final List<Endpoint> DEFAULT_SERVERS = List.of(new Endpoint("localhost", 9092));
@@ -53,8 +63,28 @@ abstract class ClientCommand extends Command {
         return CommandLineModel.endpoint(text.strip().replaceFirst("^\\w+://", ""));
     }
 
-    private static String refuseProfile(String name) {
-        throw new IllegalArgumentException("it works only on the command line itself");
+    /** Adds the address and the settings of the profile, if the command has one. */
+    @Override
+    Arguments completed(Arguments parsed) {
+        Optional<String> named = parsed.all(PROFILE).reversed().stream().findFirst();
+        Optional<Profile> chosen =
+                Profiles.ofUser().choose(new ClusterOptions(named, parsed.has(SERVERS), parsed.has(COMMAND_CONFIG)));
+        if (chosen.isEmpty()) {
+            return parsed;
+        }
+        Profile profile = chosen.get();
+        if (mayChangeCluster(parsed)) {
+            err.println("ottla: " + profile.notice());
+        }
+        Stream<String> options = Stream.concat(
+                Stream.of(SERVERS + "=" + profile.bootstrapServer()),
+                profile.commandConfig().map(file -> COMMAND_CONFIG + "=" + file).stream());
+        return parsed.plus(new Usage().with(SERVERS, COMMAND_CONFIG).parse(options.toArray(String[]::new)));
+    }
+
+    /** A command that may change something names its profile first, so that the user notices a wrong cluster. */
+    boolean mayChangeCluster(Arguments parsed) {
+        return !READING_STEPS.contains(parsed.step()) && !parsed.has(DRY_RUN);
     }
 
     static ClientSecurity security(Arguments parsed) {

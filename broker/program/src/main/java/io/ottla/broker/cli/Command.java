@@ -4,6 +4,7 @@ import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.text.Typos;
 import io.ottla.option.Arguments;
 import io.ottla.option.Usage;
+import io.ottla.option.WrongUseException;
 import io.ottla.terminal.Colour;
 import io.ottla.terminal.Terminal;
 import java.io.IOException;
@@ -42,12 +43,17 @@ abstract class Command {
      */
     abstract int execute(Arguments parsed) throws IOException, InterruptedException;
 
+    /** Returns the arguments for {@link #execute}. A command may add options from elsewhere, such as from a profile. */
+    Arguments completed(Arguments parsed) {
+        return parsed;
+    }
+
     /** Returns the usage whose help the user gets, by the word after the command's name. */
     Usage explained(Usage command, String word) {
         return command.steps().getOrDefault(word, command);
     }
 
-    /** The script {@code bin/ottla}, which passes its own path to the commands that run it. */
+    /** The script {@code bin/ottla}, which passes its own path. */
     static Path launcher() {
         return Path.of(System.getProperty("ottla.launcher", "bin/ottla"));
     }
@@ -79,12 +85,12 @@ abstract class Command {
                 throw parsed.wrongUse(missingStep(command.steps().keySet(), word));
             }
             output.useJson(parsed.has(Output.JSON_OPTION));
-            return execute(parsed);
+            return execute(completed(parsed));
         } catch (ParameterException e) {
             return fail(
                     ExitCode.WRONG_USE,
                     CommandLineModel.reason(e) + "; see '" + explained.qualifiedName() + " --help'");
-        } catch (SettingsException e) {
+        } catch (SettingsException | WrongUseException e) {
             return fail(ExitCode.WRONG_USE, e.getMessage());
         } catch (IOException e) {
             return fail(ExitCode.FAILED, e.getMessage());

@@ -1,5 +1,6 @@
 package io.ottla.broker.cli;
 
+import io.ottla.option.profile.Profiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,10 +48,18 @@ public final class CommandRehearsal {
             for (String way : ways) {
                 areAnswered &= run("topics list", way) == ExitCode.OK;
             }
-            return areAnswered;
+            return areAnswered && rehearseProfile(folder, ways.getFirst());
         } finally {
             broker.destroyForcibly().waitFor();
         }
+    }
+
+    private static boolean rehearseProfile(Path folder, String way) {
+        System.setProperty(Profiles.PATH_PROPERTY, folder.resolve("profiles").toString());
+        return run("profile add rehearsal", way) == ExitCode.OK
+                && run("__complete o topics delete", "--profile=rehearsal") == ExitCode.OK
+                && run("__complete -- topics create", "orders") == ExitCode.OK
+                && run("__complete t", "help") == ExitCode.OK;
     }
 
     private static int run(String command, String way) {

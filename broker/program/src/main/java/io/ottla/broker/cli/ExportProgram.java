@@ -31,6 +31,11 @@ final class ExportProgram extends ClientCommand {
     }
 
     @Override
+    boolean mayChangeCluster(Arguments parsed) {
+        return false;
+    }
+
+    @Override
     int execute(Arguments parsed) throws IOException {
         Export export;
         List<String> hidden = new ArrayList<>();

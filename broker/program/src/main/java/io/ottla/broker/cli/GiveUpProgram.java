@@ -69,6 +69,11 @@ final class GiveUpProgram extends ClientCommand {
     }
 
     @Override
+    boolean mayChangeCluster(Arguments parsed) {
+        return parsed.has(OFFSETS);
+    }
+
+    @Override
     int execute(Arguments parsed) throws IOException, InterruptedException {
         TopicPartition partition = new TopicPartition(parsed.get(TOPIC), parsed.get(PARTITION));
         Optional<OffsetRange> offsets = parsed.value(OFFSETS);

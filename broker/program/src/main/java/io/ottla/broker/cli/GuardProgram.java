@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Checks a command line of Kafka's tools by the rules of the short forms, as in {@code __guard topics --delete --topic
- * orders}. The launcher runs the tool only after the exit code 0. It is no command for users.
+ * orders}. The tool runs only after the exit code 0. It is no command for users.
  */
 final class GuardProgram extends ClientCommand {
     private static final Option<String> COMMAND =
@@ -25,7 +25,8 @@ final class GuardProgram extends ClientCommand {
     private KafkaOptions options = KafkaOptions.of(List.of());
 
     GuardProgram(PrintStream out, PrintStream err) {
-        super(out, err);
+        // The standard output is the tool's alone.
+        super(err, err);
     }
 
     @Override
@@ -40,6 +41,12 @@ final class GuardProgram extends ClientCommand {
         Stream<String> connection = Stream.of("bootstrap-server", "command-config")
                 .flatMap(name -> options.value(name).map(value -> "--" + name + "=" + value).stream());
         return super.run(Stream.concat(Stream.of(args).limit(2), connection).toArray(String[]::new));
+    }
+
+    /** The tool's process has applied any profile. */
+    @Override
+    Arguments completed(Arguments parsed) {
+        return parsed;
     }
 
     @Override

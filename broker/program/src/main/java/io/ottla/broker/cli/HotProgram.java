@@ -59,6 +59,11 @@ final class HotProgram extends ClientCommand {
     }
 
     @Override
+    boolean mayChangeCluster(Arguments parsed) {
+        return false;
+    }
+
+    @Override
     int execute(Arguments parsed) throws IOException, InterruptedException {
         HotReport report = find(parsed);
         if (report.topics().isEmpty() && !report.notes().isEmpty()) {

@@ -8,7 +8,6 @@ import io.ottla.broker.cli.init.Roster;
 import io.ottla.broker.cli.init.ServiceOptions;
 import io.ottla.broker.cli.init.Setup;
 import io.ottla.broker.cli.init.Setup.Member;
-import io.ottla.broker.cli.profile.Profile;
 import io.ottla.broker.cli.profile.ProfileStore;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.net.tls.CoveredHosts;
@@ -18,6 +17,8 @@ import io.ottla.controller.decide.Ids;
 import io.ottla.option.Arguments;
 import io.ottla.option.Option;
 import io.ottla.option.Usage;
+import io.ottla.option.WrongUseException;
+import io.ottla.option.profile.Profile;
 import io.ottla.storage.disk.RefusalReason;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -222,7 +223,7 @@ final class InitProgram extends Command {
         report.created(members, setup.unit(members.getFirst(), service(parsed)), profile, store(profile, settings));
     }
 
-    private void checkNameIsFree(Profile profile) throws IOException {
+    private void checkNameIsFree(Profile profile) {
         if (Files.exists(profiles.path())
                 && profiles.read().profiles().stream()
                         .anyMatch(each -> each.name().equals(profile.name()) && !each.equals(profile))) {
@@ -237,7 +238,7 @@ final class InitProgram extends Command {
             ProfileProgram.storedPath(settings);
             profiles.change(old -> old.with(profile));
             return true;
-        } catch (IOException | SettingsException e) {
+        } catch (IOException | SettingsException | WrongUseException e) {
             complain("added no profile: " + e.getMessage());
             return false;
         }

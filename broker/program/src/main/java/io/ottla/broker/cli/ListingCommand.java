@@ -37,6 +37,11 @@ abstract class ListingCommand extends ClientCommand {
     }
 
     @Override
+    boolean mayChangeCluster(Arguments parsed) {
+        return false;
+    }
+
+    @Override
     final int execute(Arguments parsed) throws IOException, InterruptedException {
         boolean describes = parsed.has(DESCRIBE);
         if (describes == parsed.has(LIST) || !parsed.parsed().unmatched().isEmpty()) {

@@ -50,6 +50,11 @@ final class MoveCheckProgram extends ClientCommand {
 
     /** The exit code 1 stands for obstacles, so a check that fails ends with 2. */
     @Override
+    boolean mayChangeCluster(Arguments parsed) {
+        return false;
+    }
+
+    @Override
     int execute(Arguments parsed) {
         try {
             return check(parsed);

@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Prints the names of a cluster's topics, groups, users or brokers, of the findings, or of a command's steps, for the completion in shells. It is no command for users. */
+/**
+ * Prints the names of a cluster's topics, groups, users or brokers, of the findings, or of a command's steps, for the
+ * completion in shells. For {@code ottla check}, it prints the addresses of a profile. It is no command for users.
+ */
 final class NamesProgram extends ClientCommand {
     /** The user's shell waits meanwhile. */
     private static final int ANSWER_TIMEOUT_MS = 3_000;
@@ -30,8 +33,13 @@ final class NamesProgram extends ClientCommand {
         GROUPS,
         USERS,
         BROKERS,
+        ADDRESSES,
         FINDINGS,
         STEPS
+    }
+
+    private interface Question {
+        Stream<String> ask(CommandClient client) throws IOException;
     }
 
     NamesProgram(PrintStream out, PrintStream err) {
@@ -44,38 +52,43 @@ final class NamesProgram extends ClientCommand {
     }
 
     @Override
+    boolean mayChangeCluster(Arguments parsed) {
+        return false;
+    }
+
+    @Override
     int execute(Arguments parsed) throws IOException {
-        if (parsed.get(KIND) == Things.STEPS) {
-            String name = parsed.valueOr(COMMAND, "");
-            Commands.named(name, out, err)
-                    .ifPresent(command -> command.usage(name).steps().keySet().forEach(this::say));
-            return ExitCode.OK;
+        switch (parsed.get(KIND)) {
+            case STEPS -> {
+                String name = parsed.valueOr(COMMAND, "");
+                Commands.named(name, out, err)
+                        .ifPresent(
+                                command -> command.usage(name).steps().keySet().forEach(this::say));
+            }
+            case ADDRESSES -> parsed.all(SERVERS).forEach(server -> say(server.toString()));
+            case FINDINGS -> Stream.of(Kind.values()).map(Kind::id).sorted().forEach(this::say);
+            case TOPICS ->
+                sayNames(parsed, client -> Topics.all(client).topics().stream().map(MetadataResponseTopic::name));
+            case GROUPS -> sayNames(parsed, client -> groups(client).stream());
+            case USERS ->
+                sayNames(parsed, client -> AccessListing.users(client).stream().map(AccessListing.User::name));
+            case BROKERS ->
+                sayNames(
+                        parsed,
+                        client -> Topics.none(client).brokers().stream()
+                                .map(broker -> Integer.toString(broker.nodeId())));
         }
+        return ExitCode.OK;
+    }
+
+    private void sayNames(Arguments parsed, Question question) throws IOException {
         try (var client = new CommandClient(new Connector(security(parsed), ANSWER_TIMEOUT_MS), addresses(parsed))) {
-            List<String> names = switch (parsed.get(KIND)) {
-                case TOPICS ->
-                    Topics.all(client).topics().stream()
-                            .map(MetadataResponseTopic::name)
-                            .toList();
-                case GROUPS -> groups(client);
-                case USERS ->
-                    AccessListing.users(client).stream()
-                            .map(AccessListing.User::name)
-                            .toList();
-                case BROKERS ->
-                    Topics.none(client).brokers().stream()
-                            .map(broker -> Integer.toString(broker.nodeId()))
-                            .toList();
-                case FINDINGS -> Stream.of(Kind.values()).map(Kind::id).toList();
-                case STEPS -> List.of();
-            };
             // A name with a control code cannot be typed, and with "?" in its place it would be another name.
-            names.stream()
+            question.ask(client)
                     .filter(name -> name.equals(Output.printable(name)))
                     .sorted()
                     .forEach(this::say);
         }
-        return ExitCode.OK;
     }
 
     private List<String> groups(CommandClient client) throws IOException {

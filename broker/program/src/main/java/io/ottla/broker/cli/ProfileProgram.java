@@ -1,8 +1,6 @@
 package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.profile.Pitfalls;
-import io.ottla.broker.cli.profile.Profile;
-import io.ottla.broker.cli.profile.ProfileFile;
 import io.ottla.broker.cli.profile.ProfileStore;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.SettingsException;
@@ -10,6 +8,9 @@ import io.ottla.broker.text.Typos;
 import io.ottla.option.Arguments;
 import io.ottla.option.Option;
 import io.ottla.option.Usage;
+import io.ottla.option.profile.Profile;
+import io.ottla.option.profile.ProfileFile;
+import io.ottla.option.profile.Profiles;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.terminal.Colour;
 import io.ottla.terminal.Highlight;
@@ -18,7 +19,6 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -27,30 +27,29 @@ final class ProfileProgram extends Command {
     private static final Option<String> STEP = Option.argument("STEP", String.class, "One of the steps below.");
     private static final Option<String> NAME = Option.argument("NAME", String.class, "The profile's name.");
     private static final Option<Boolean> NONE = Option.flag("--none", "For use: later commands take no profile.");
-    private static final String VARIABLE = "OTTLA_PROFILE";
     private static final List<String> STEPS = List.of("add", "use", "list", "remove");
 
     private final ProfileStore store;
     private final Optional<String> ofVariable;
 
     ProfileProgram(PrintStream out, PrintStream err) {
-        this(usualStore(), System.getenv(), out, err);
+        this(usualStore(), out, err);
     }
 
-    ProfileProgram(ProfileStore store, Map<String, String> variables, PrintStream out, PrintStream err) {
+    ProfileProgram(ProfileStore store, PrintStream out, PrintStream err) {
         super(out, err);
         this.store = store;
-        this.ofVariable = Optional.ofNullable(variables.get(VARIABLE)).filter(name -> !name.isEmpty());
+        this.ofVariable = store.profiles().ofVariable();
     }
 
     static ProfileStore usualStore() {
-        return new ProfileStore(Path.of(System.getProperty("ottla.profiles", "profiles")), launcher());
+        return new ProfileStore(Profiles.ofUser());
     }
 
     @Override
     Usage usage(String name) {
         return new Usage("Keeps the addresses and logins of clusters under names, for all commands and Kafka's"
-                        + " tools. A command takes the profile of --profile, or else of " + VARIABLE
+                        + " tools. A command takes the profile of --profile, or else of " + Profiles.VARIABLE
                         + ", or else of 'ottla profile use'.")
                 .layout(help -> help.abbreviateSynopsis(true).footerHeading("%nSteps:%n"))
                 .footer(
@@ -119,9 +118,7 @@ final class ProfileProgram extends Command {
     }
 
     private ProfileFile add(Profile profile) throws IOException {
-        Optional<Profile> former = store.read().profiles().stream()
-                .filter(each -> each.name().equals(profile.name()))
-                .findFirst();
+        Optional<Profile> former = store.read().find(profile.name());
         Optional<String> login = former.flatMap(Profile::commandConfig);
         // Keeping the login would send it to an address for which the user has not given it.
         if (login.isPresent() && profile.commandConfig().isEmpty()) {
@@ -148,28 +145,29 @@ final class ProfileProgram extends Command {
     }
 
     private ProfileFile use(Optional<String> name) throws IOException {
-        ProfileFile file = store.change(old -> old.using(name.map(chosen -> existing(old, chosen))));
+        ProfileFile file =
+                store.change(old -> old.using(name.map(chosen -> old.get(chosen).name())));
         output.say(name.map(chosen -> "Commands now use the profile " + chosen + ".")
                 .orElse("Commands now use no profile."));
         if (!inUse(file).equals(name)) {
-            complain(VARIABLE + "=" + ofVariable.orElseThrow() + " overrides this; unset it");
+            complain(Profiles.VARIABLE + "=" + ofVariable.orElseThrow() + " overrides this; unset it");
         }
         return file;
     }
 
     private ProfileFile remove(String name) throws IOException {
         boolean wasUsed = store.read().used().equals(Optional.of(name));
-        ProfileFile file = store.change(old -> old.without(existing(old, name)));
+        ProfileFile file = store.change(old -> old.without(old.get(name).name()));
         output.say("Removed the profile " + name + "." + (wasUsed ? " Commands now use no profile." : ""));
         return file;
     }
 
-    private ProfileFile list() throws IOException {
+    private ProfileFile list() {
         ProfileFile file = store.read();
         if (file.profiles().isEmpty() && !output.isJson()) {
             err.println("There are no profiles; see 'ottla profile --help'");
         }
-        int width = names(file).stream().mapToInt(String::length).max().orElse(1);
+        int width = file.names().stream().mapToInt(String::length).max().orElse(1);
         output.text(
                 file.profiles().stream()
                         .map(each -> (inUse(file).equals(Optional.of(each.name())) ? "* " : "  ")
@@ -180,18 +178,6 @@ final class ProfileProgram extends Command {
                         .toList(),
                 List.of(Highlight.of(Colour.GREEN, "^[*] \\S+")));
         return file;
-    }
-
-    private static String existing(ProfileFile file, String name) {
-        if (!names(file).contains(name)) {
-            throw new SettingsException("there is no profile '" + name + "'"
-                    + Typos.suggestion(name, names(file).stream()) + "; see 'ottla profile list'");
-        }
-        return name;
-    }
-
-    private static List<String> names(ProfileFile file) {
-        return file.profiles().stream().map(Profile::name).toList();
     }
 
     private Optional<String> inUse(ProfileFile file) {

@@ -7,7 +7,6 @@ import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.broker.tier.export.KafkaSegmentTopic;
 import io.ottla.option.Arguments;
-import io.ottla.option.Option;
 import io.ottla.option.Usage;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.json.JsonObject;
@@ -23,7 +22,6 @@ import java.util.Arrays;
 final class RemoteProgram extends ClientCommand {
     private static final String EXPORT = "export";
     private static final String RESTORE = "restore";
-    private static final Option<Boolean> DRY_RUN = Option.flag("--dry-run", "Only checks, and lists the partitions.");
 
     RemoteProgram(PrintStream out, PrintStream err) {
         super(out, err);
@@ -45,7 +43,10 @@ final class RemoteProgram extends ClientCommand {
                         "Prepares a running cluster for Kafka with Aiven's plug-in: lists the remote segments in the topic "
                                 + KafkaSegmentTopic.NAME + ". Without it, Kafka does not start on the log directories.")
                 .exitCodes("0 Kafka can take over, 1 not yet, 2 wrong option or setting")
-                .with(BucketOptions.CONFIG, BucketOptions.ENVIRONMENT, DRY_RUN);
+                .with(
+                        BucketOptions.CONFIG,
+                        BucketOptions.ENVIRONMENT,
+                        DRY_RUN.describedAs("Only checks, and lists the partitions."));
         // RestoreProgram has the options of the step "restore".
         return new Usage().step(RESTORE, new Usage()).step(EXPORT, export);
     }

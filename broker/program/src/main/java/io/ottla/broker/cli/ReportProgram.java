@@ -72,6 +72,11 @@ final class ReportProgram extends ClientCommand {
     }
 
     @Override
+    boolean mayChangeCluster(Arguments parsed) {
+        return false;
+    }
+
+    @Override
     int execute(Arguments parsed) throws IOException, InterruptedException {
         Instant now = Instant.now();
         String time = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").format(now.atOffset(ZoneOffset.UTC));

@@ -13,9 +13,6 @@ import java.util.List;
 
 /** The frame of a command with a word for each everyday task, such as {@code ottla topics create}. */
 abstract class ShortForm extends ClientCommand {
-    static final Option<Boolean> DRY_RUN =
-            Option.flag("--dry-run", "Shows the change and its harms, and changes nothing.");
-
     private static final Option<Boolean> FORCE = Option.flag(Outcome.FORCE, "");
     private static final List<Highlight> NOTES = List.of(Highlight.of(Colour.YELLOW, "^Note:"));
 

@@ -45,7 +45,7 @@ final class StatusProgram extends ClientCommand {
             .repeated();
     private static final Option<Boolean> WAIT = Option.flag("--wait", "With --may-stop: waits until they can.");
 
-    /** The options that printed commands repeat. The launcher has turned a profile into them. */
+    /** The options that printed commands repeat. They may come from a profile. */
     private static final List<Option<?>> CONNECTION = List.of(SERVERS, COMMAND_CONFIG);
 
     // The exit codes are those of Nagios and the monitors that follow it.
@@ -94,6 +94,11 @@ final class StatusProgram extends ClientCommand {
             }
         }
         return new CommandLines(words);
+    }
+
+    @Override
+    boolean mayChangeCluster(Arguments parsed) {
+        return false;
     }
 
     @Override

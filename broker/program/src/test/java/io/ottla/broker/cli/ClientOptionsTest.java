@@ -19,13 +19,6 @@ class ClientOptionsTest {
     }
 
     @Test
-    void aProfileThatTheLauncherHasNotSeenIsRefused() {
-        CommandRun run = CommandRun.of(HotProgram::new, "hot", "--bootstrap-server=localhost:0", "--profile=prod");
-
-        assertThat(run.err()).contains("only on the command line");
-    }
-
-    @Test
     void aMisspeltOptionGetsASuggestion() {
         CommandRun run = CommandRun.of(BalanceProgram::new, "balance", "--bootstrap-server=localhost:0", "--aply");
 

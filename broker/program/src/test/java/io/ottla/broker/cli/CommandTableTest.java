@@ -3,6 +3,7 @@ package io.ottla.broker.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.cli.CommandTable.Row;
 import io.ottla.testkit.Checkout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -15,16 +16,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that each row of {@code bin/launcher/commands} fits its class. */
 class CommandTableTest {
-    record Row(String name, String className, List<String> traits, boolean asksCluster) {}
-
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final PrintStream out = new PrintStream(printed, true, UTF_8);
 
-    static List<Row> rows() throws IOException {
-        return Files.readAllLines(Checkout.root().resolve("bin/launcher/commands")).stream()
-                .filter(line -> line.startsWith("row "))
-                .map(line -> line.split(" +", -1))
-                .map(words -> new Row(words[1], words[2], List.of(words[3].split(",", -1)), !words[4].equals("-")))
+    static List<Row> rows() {
+        return CommandTable.read().rows().stream()
                 .filter(row -> row.className().endsWith("Program"))
                 .toList();
     }
@@ -38,12 +34,21 @@ class CommandTableTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void theLauncherKnowsIfACommandHasStepsAndTakesAProfile(Row row) {
+    void theTableKnowsIfACommandHasSteps(Row row) {
         Command command = Commands.named(row.name(), out, out).orElseThrow();
 
-        assertThat(row.traits().contains("steps") || row.traits().contains("short"))
+        assertThat(row.traits().contains("steps"))
                 .isEqualTo(!command.usage(row.name()).steps().isEmpty());
-        assertThat(row.asksCluster()).isEqualTo(command instanceof ClientCommand);
+    }
+
+    @Test
+    void theHelpListsExactlyTheCommandsOfTheTable() throws IOException {
+        List<String> described = Files.readAllLines(Checkout.root().resolve("bin/launcher/help.txt")).stream()
+                .filter(line -> line.startsWith("  ottla "))
+                .map(line -> line.strip().split(" ", -1)[1])
+                .toList();
+
+        assertThat(described).hasSameElementsAs(CommandTable.read().names());
     }
 
     @Test

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.cli.init.EmptyData;
-import io.ottla.broker.cli.profile.Profile;
 import io.ottla.broker.config.PropertiesFile;
+import io.ottla.option.profile.Profile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package io.ottla.broker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.cli.init.EmptyData;
-import io.ottla.broker.cli.profile.LauncherSource;
 import io.ottla.broker.cli.profile.ProfileStore;
 import io.ottla.broker.config.GivenKeys;
 import io.ottla.broker.config.PropertiesFile;
 import io.ottla.broker.config.TrialStart;
 import io.ottla.broker.net.tls.OpenSsl;
+import io.ottla.option.profile.Profiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ record InitSite(Path folder) {
     }
 
     ProfileStore profiles() {
-        return new ProfileStore(folder.resolve("config/profiles"), LauncherSource.PATH);
+        return new ProfileStore(new Profiles(folder.resolve("config/profiles"), Map.of()));
     }
 
     Path path(String name) {

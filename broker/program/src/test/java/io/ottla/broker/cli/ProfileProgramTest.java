@@ -2,8 +2,8 @@ package io.ottla.broker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.cli.profile.LauncherSource;
 import io.ottla.broker.cli.profile.ProfileStore;
+import io.ottla.option.profile.Profiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ class ProfileProgramTest {
 
     private CommandRun run(String... args) {
         return CommandRun.of(
-                (out, err) -> new ProfileProgram(new ProfileStore(file, LauncherSource.PATH), variables, out, err),
+                (out, err) -> new ProfileProgram(new ProfileStore(new Profiles(file, variables)), out, err),
                 Stream.concat(Stream.of("profile"), Stream.of(args)).toArray(String[]::new));
     }
 

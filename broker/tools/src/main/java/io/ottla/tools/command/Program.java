@@ -61,12 +61,6 @@ public final class Program {
                 .toList();
     }
 
-    /** Ends the advice about a default address that fails. The launcher names the profiles if none is in use. */
-    public static String orProfile() {
-        String names = System.getProperty("ottla.profiles.unused");
-        return names == null ? "" : ". No profile is in use; add --profile NAME, with one of: " + names;
-    }
-
     public static void say(String message) {
         System.err.println("ottla: " + printable(message));
     }

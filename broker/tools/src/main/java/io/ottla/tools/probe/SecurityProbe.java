@@ -1,5 +1,6 @@
 package io.ottla.tools.probe;
 
+import io.ottla.option.profile.Profiles;
 import io.ottla.tools.command.Program;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
@@ -119,7 +120,7 @@ public final class SecurityProbe {
             return mayListen
                     ? misfit
                     : Optional.of("no broker listens at " + servers
-                            + "; start the broker, or name another by --bootstrap-server" + Program.orProfile());
+                            + "; start the broker, or name another by --bootstrap-server" + Profiles.adviceIfUnused());
         }
 
         private Optional<String> causeOf(Listener.Reach reach, Listener listener) {

@@ -10,6 +10,7 @@ import io.ottla.broker.peer.client.MissingApiException;
 import io.ottla.broker.peer.client.NoBrokerException;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.SaslClient.LoginException;
+import io.ottla.option.profile.Profiles;
 import io.ottla.wire.io.MalformedMessage;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -96,7 +97,7 @@ public final class Connector {
         if (ofPorts.isEmpty()) {
             return failures.size() == 1
                     ? "Check the address, and that the broker runs. In a cluster, name another by --bootstrap-server"
-                            + orProfile()
+                            + Profiles.adviceIfUnused()
                     : "Check the address, and that the broker runs";
         }
         if (ofPorts.stream().allMatch(MissingApiException.class::isInstance)) {
@@ -106,12 +107,6 @@ public final class Connector {
                 ? "A broker that starts is silent until a controller is active, so start all controllers. If they run,"
                         + " check the broker's log, the address and the firewall"
                 : adviceOnSecurity();
-    }
-
-    /** The launcher names the profiles if the address is the default, because none of them is in use. */
-    private static String orProfile() {
-        String names = System.getProperty("ottla.profiles.unused");
-        return names == null ? "" : ". No profile is in use; add --profile NAME, with one of: " + names;
     }
 
     private static String describe(Exception failure) {

@@ -1,5 +1,2 @@
-/**
- * Reads and writes the file of profiles for {@code ottla profile}. No other command reads it in Java: the launcher turns
- * a profile into the options {@code --bootstrap-server} and {@code --command-config}, for Kafka's tools as well.
- */
+/** Writes the file of profiles, for {@code ottla profile} and {@code ottla init}. */
 package io.ottla.broker.cli.profile;

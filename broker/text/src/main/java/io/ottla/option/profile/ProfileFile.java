@@ -1,6 +1,8 @@
-package io.ottla.broker.cli.profile;
+package io.ottla.option.profile;
 
-import io.ottla.broker.cli.profile.ProfileParser.Entry;
+import io.ottla.broker.text.Typos;
+import io.ottla.option.WrongUseException;
+import io.ottla.option.profile.ProfileParser.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,27 +21,51 @@ import java.util.stream.Stream;
  * </pre>
  *
  * <p>Any other line is refused: after a damaged heading, a login would belong to the address of another profile.
- * {@code bin/launcher/profiles.awk} is the parser.
  */
 public final class ProfileFile {
-    private static final String USE = "use";
-    private static final String SERVER = "bootstrap-server";
-    private static final String CONFIG = "command-config";
+    static final String USE = "use";
+    static final String SERVER = "bootstrap-server";
+    static final String CONFIG = "command-config";
 
     /** Stands for a profile's name in the lines above the first heading. */
-    private static final String TOP = "";
+    static final String TOP = "";
 
     private final List<String> lines;
     private final List<Entry> entries;
 
-    ProfileFile(List<String> lines, List<Entry> entries) {
+    private ProfileFile(List<String> lines) {
         this.lines = lines;
-        this.entries = entries;
+        this.entries = new ProfileParser().parse(lines);
+    }
+
+    /** @throws WrongUseException if a line is wrong; the message begins with the line's number */
+    public static ProfileFile parse(String text) {
+        return new ProfileFile(text.lines().toList());
+    }
+
+    public List<String> names() {
+        return profiles().stream().map(Profile::name).toList();
+    }
+
+    public Optional<Profile> find(String name) {
+        return profiles().stream()
+                .filter(profile -> profile.name().equals(name))
+                .findFirst();
+    }
+
+    /** @throws WrongUseException if there is no such profile */
+    public Profile get(String name) {
+        if (!Profile.isName(name)) {
+            throw new WrongUseException("the name of a profile is wrong: " + Profile.NAME_RULE);
+        }
+        return find(name)
+                .orElseThrow(() -> new WrongUseException("there is no profile '" + name + "'"
+                        + Typos.suggestion(name, names().stream()) + "; see 'ottla profile list'"));
     }
 
     public List<Profile> profiles() {
         return entries.stream()
-                .filter(entry -> entry.key().isEmpty())
+                .filter(Entry::isHeading)
                 .map(Entry::profile)
                 .map(name -> new Profile(name, value(name, SERVER).orElseThrow(), value(name, CONFIG)))
                 .toList();

@@ -1,4 +1,4 @@
-package io.ottla.broker.cli.profile;
+package io.ottla.option.profile;
 
 import java.util.Optional;
 
@@ -13,5 +13,10 @@ public record Profile(String name, String bootstrapServer, Optional<String> comm
 
     public static boolean isName(String text) {
         return text.matches("[A-Za-z0-9][A-Za-z0-9._-]*");
+    }
+
+    /** The line for standard error, before a command changes something in this profile's cluster. */
+    public String notice() {
+        return "using the profile " + name + " at " + bootstrapServer;
     }
 }

@@ -1,4 +1,4 @@
-package io.ottla.broker.cli.profile;
+package io.ottla.option.profile;
 
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
@@ -8,17 +8,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The launcher and {@code ottla profile} read a file in the same way, also after it was edited by hand. */
-@Tag("full")
-class ProfileReadersTest {
+/** The file of profiles may be edited by hand, in any editor. */
+class ProfileFileTest {
     private static final String LOGIN = "/it's a $(touch x) `y`#.conf";
     private static final String TEXT =
             "use = prod\n\n[qa]\nbootstrap-server = q:1\n[prod]\nbootstrap-server = a:1,b:2\n" + "command-config = "
@@ -42,28 +41,17 @@ class ProfileReadersTest {
                 .map(bytes -> new Object[] {bytes});
     }
 
-    private ProfileStore save(byte[] bytes) throws Exception {
-        return new ProfileStore(
-                Files.write(Files.createDirectory(folder.resolve("ottla")).resolve("profiles"), bytes),
-                LauncherSource.PATH);
-    }
-
-    private String byLauncher() throws Exception {
-        ProcessBuilder shell = new ProcessBuilder("sh", "-c", ". \"$root/bin/launcher/profiles\" && read_profiles ''");
-        shell.environment().put("root", LauncherSource.PATH.resolveSibling("..").toString());
-        shell.environment().put("XDG_CONFIG_HOME", folder.toString());
-        return new String(
-                shell.redirectErrorStream(true).start().getInputStream().readAllBytes(), UTF_8);
+    private Profiles save(byte[] bytes) throws Exception {
+        return new Profiles(Files.write(folder.resolve("profiles"), bytes), Map.of());
     }
 
     @ParameterizedTest
     @MethodSource("edited")
-    void bothFindTheSameProfile(byte[] bytes) throws Exception {
+    void eachSpellingGivesTheSameProfile(byte[] bytes) throws Exception {
         ProfileFile file = save(bytes).read();
 
         assertThat(file.used()).contains("prod");
         assertThat(file.profiles().getLast()).isEqualTo(new Profile("prod", "a:1,b:2", Optional.of(LOGIN)));
-        assertThat(byLauncher().lines()).containsExactly("prod", "a:1,b:2", LOGIN);
     }
 
     @ParameterizedTest
@@ -80,11 +68,9 @@ class ProfileReadersTest {
                 "bootstrap-server=a:1                         | line 1: expected",
                 "[a]~bootstrap-server=a:1~use=a               | line 3: expected"
             })
-    void bothRefuseTheSameLine(String lines, String problem) throws Exception {
-        ProfileStore store = save(lines.replace("~", "\r\n").getBytes(UTF_8));
-        String ofLauncher = byLauncher().strip();
+    void aWrongLineIsNamed(String lines, String problem) throws Exception {
+        Profiles profiles = save(lines.replace("~", "\r\n").getBytes(UTF_8));
 
-        assertThat(ofLauncher).startsWith(problem);
-        assertThatThrownBy(store::read).hasMessage(store.path() + ", " + ofLauncher);
+        assertThatThrownBy(profiles::read).hasMessageStartingWith(profiles.path() + ", " + problem);
     }
 }
