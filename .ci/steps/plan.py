@@ -14,7 +14,7 @@ from placement import DEMO_TESTS, JUNIT_TESTS, in_long
 from step import BACKGROUND, PLACES, Step
 from suite import JavaClass, Suite
 
-FORMER_RELEASE = "964b2e5ea"
+FORMER_RELEASE = "51eb882d8"
 RELEASE_WITHOUT_JOURNAL = "5d544def7"
 RELEASE_WITHOUT_ABSENT_LOGS = "cdbc2c886"
 

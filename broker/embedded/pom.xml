@@ -184,7 +184,6 @@
                     <exclude>**/package-info.class</exclude>
                     <exclude>io/ottla/option/**</exclude>
                     <exclude>**/MarkForJava17.class</exclude>
-                    <exclude>**/UnrelocatedTreePMap.class</exclude>
                   </excludes>
                 </filter>
                 <filter>
@@ -259,11 +258,6 @@
                 <relocation>
                   <pattern>org.jose4j.</pattern>
                   <shadedPattern>io.ottla.shaded.org.jose4j.</shadedPattern>
-                </relocation>
-                <!-- A released signature names the project's own class. This placeholder stands for that class. -->
-                <relocation>
-                  <pattern>io.ottla.controller.image.UnrelocatedTreePMap</pattern>
-                  <shadedPattern>org.pcollections.TreePMap</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>org.pcollections.</pattern>

@@ -342,11 +342,4 @@ await check('a saved message has the form that ottla write takes', async () => {
   match(saved({ value: { text: 'a', cut: true } }), /"incomplete":true/)
 })
 
-await check('a message can be saved in the form of release 1.2', async () => {
-  const { run } = await open(503)
-  const message = '"partition":1,"offset":2,"time":7,"key":null,"value":{"bytes":2,"text":"17"},"headers":[{"name":"h","value":null}],"moreHeaders":0'
-  strictEqual(run(`FORMER_FILE.line('t', 3, {${message}})`), `{"topic":"t",${message}}\n`)
-  strictEqual(run('FORMER_FILE.order([2, 1].map(offset => ({ partition: 0, offset })))[0].offset'), 2)
-})
-
 process.exit(failures === 0 ? 0 : 1)

@@ -135,12 +135,6 @@ const STEPS = {
     strictEqual(download.suggestedFilename(), 'pay.notes.jsonl')
     deepStrictEqual(file.trimEnd().split('\n').map(line => JSON.parse(line).value), TEXTS)
     doesNotMatch(file, /[<\u202e]|[^\P{Cc}\n]|(^|[,;]) *[=+@-]/mu)
-    const [former] = await Promise.all([page.waitForEvent('download'), button('Save as 1.2 did').click()])
-    const formerFile = await readFile(await former.path(), 'utf8')
-    const lines = formerFile.trimEnd().split('\n').map(line => JSON.parse(line))
-    deepStrictEqual(lines.map(line => line.value.text), TEXTS)
-    deepStrictEqual(Object.keys(lines[0]), ['topic', 'partition', 'offset', 'time', 'key', 'value', 'headers', 'moreHeaders'])
-    doesNotMatch(formerFile, /[<\u202e]|[^\P{Cc}\n]|(^|[,;]) *[=+@-]/mu)
     await button('Copy link').click()
     link = await page.locator('.link').innerText()
   },

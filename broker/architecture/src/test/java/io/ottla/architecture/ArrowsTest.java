@@ -53,11 +53,7 @@ class ArrowsTest {
             "text");
 
     /** The classes that keep their released names, each with the package that it belongs to. */
-    private static final Map<String, String> RELEASED = Map.of(
-            "BrokerStartException", "node",
-            "transaction.GuardSettings", "coordinator.guard",
-            "cleaner.CleanerSettings", "data.cleaner",
-            "logs.HousekeepingIntervals", "data.logs");
+    private static final Map<String, String> RELEASED = Map.of("BrokerStartException", "node");
 
     @Test
     void aGroupUsesOnlyTheGroupsBelowIt() {
@@ -89,9 +85,6 @@ class ArrowsTest {
     /** The package that a class belongs to, below that of the broker. */
     private static String homeOf(JavaClass type) {
         String name = type.getName().substring(BROKER.length()).replaceFirst("[$].*", "");
-        if (name.startsWith("sasl.")) {
-            return "security.sasl";
-        }
         return RELEASED.getOrDefault(name, name.substring(0, Math.max(0, name.lastIndexOf('.'))));
     }
 

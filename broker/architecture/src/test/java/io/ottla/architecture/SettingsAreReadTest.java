@@ -24,7 +24,7 @@ class SettingsAreReadTest {
     void eachComponentIsRead() {
         Set<JavaClass> records = new HashSet<>();
         ProductionClasses.ALL.stream()
-                .filter(type -> type.getName().matches(ROOTS) && !type.isAnnotatedWith(Deprecated.class))
+                .filter(type -> type.getName().matches(ROOTS))
                 .forEach(root -> addWithParts(root, records));
 
         assertThat(records)

@@ -3,10 +3,8 @@ package io.ottla.artifacts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.testkit.Checkout;
-import io.ottla.testkit.Guarantee;
 import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.pcollections.TreePMap;
 
 /** Compiles the programs of {@code resources/programs} against the shipped jars, and runs each in a JVM of its own. */
 @Tag("long")
@@ -37,34 +34,6 @@ class CompiledProgramsTest {
         assertThat(run("java", "-p", jars + File.pathSeparator + "classes", "-m", "shop/shop.Features"))
                 .contains("all features work")
                 .doesNotContain("NoClassDefFoundError");
-    }
-
-    /** Up to 1.1.0, the method took the project's own {@code TreePMap}, and since 1.2.0 a relocated one. */
-    @Test
-    @Guarantee("stable-interfaces")
-    void eachReleasedFormOfARelocatedSignatureLinks() throws Exception {
-        String alone = ShippedJars.BROKER.toString();
-        String withLibrary = alone + File.pathSeparator + jarOf(TreePMap.class);
-
-        compileTokens("org.pcollections", withLibrary);
-        assertThat(runTokens(withLibrary)).contains("Optional[token]");
-
-        compileTokens("io.ottla.shaded.org.pcollections", withLibrary);
-        assertThat(runTokens(alone)).contains("Optional[token]");
-    }
-
-    private void compileTokens(String packageName, String jars) throws IOException, InterruptedException {
-        String source = Files.readString(PROGRAMS.resolve("Tokens.txt")).replace("org.pcollections", packageName);
-        Files.writeString(folder.resolve("Tokens.java"), source);
-        run("javac", "-cp", jars, "Tokens.java");
-    }
-
-    private String runTokens(String jars) throws IOException, InterruptedException {
-        return run("java", "-cp", jars + File.pathSeparator + ".", "Tokens");
-    }
-
-    private static Path jarOf(Class<?> type) throws URISyntaxException {
-        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     }
 
     private String run(String tool, String... arguments) throws IOException, InterruptedException {

@@ -23,10 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that the commands, options, variables and kinds of findings of the release 1.0.0 (commit 5d544def7) still
- * exist. {@link #main} took {@code commands-1.0.0.txt} from that release's help, and it is never made anew.
- * The files of later releases have the lines that they add. From 1.3.0 on, they also have the kinds of gaps, which
- * scripts give to {@code --accept}.
+ * Tests that the commands, options, variables and kinds of findings of the former release still exist. So do the kinds
+ * of gaps, which scripts give to {@code --accept}. {@link #main} takes the list from a release's help.
  */
 @Tag("long")
 @Guarantee("stable-interfaces")
@@ -87,14 +85,9 @@ class ReleasedCommandsTest {
     }
 
     private static List<String> released() throws IOException {
-        List<String> names = new ArrayList<>();
-        for (String release : List.of("1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0")) {
-            try (InputStream text =
-                    ReleasedCommandsTest.class.getResourceAsStream("/distribution/commands-" + release + ".txt")) {
-                names.addAll(new String(text.readAllBytes(), UTF_8).lines().toList());
-            }
+        try (InputStream text = ReleasedCommandsTest.class.getResourceAsStream("/distribution/commands-1.4.0.txt")) {
+            return new String(text.readAllBytes(), UTF_8).lines().toList();
         }
-        return names;
     }
 
     private static Set<String> names() {

@@ -55,11 +55,6 @@ public final class TokenKey {
         return Optional.ofNullable(id).filter(tokens::containsKey);
     }
 
-    /** The same method for programs that were compiled against 1.1.0 or an earlier release. */
-    public Optional<String> idOf(OctetString hmac, UnrelocatedTreePMap<String, DelegationToken> tokens) {
-        return idOf(hmac, TreePMap.from(tokens));
-    }
-
     private Index index(TreePMap<String, DelegationToken> tokens, Map<OctetString, String> before) {
         Map<OctetString, String> ids = new HashMap<>(before);
         ids.values().retainAll(tokens.keySet());

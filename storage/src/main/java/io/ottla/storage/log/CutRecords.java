@@ -16,6 +16,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the records that {@code LogRecovery} removes from a damaged log. Producers may have got an acknowledgement for
@@ -23,7 +24,7 @@ import org.slf4j.Logger;
  * folder until the partition is deleted. A warning names each file. Each recovery uses its own instance.
  */
 public final class CutRecords {
-    private static final Logger LOG = Loggers.of(CutRecords.class);
+    private static final Logger LOG = LoggerFactory.getLogger(CutRecords.class);
     private static final int BLOCK_BYTES = 256 * 1024;
     public static final String MARK = ".cut-";
 

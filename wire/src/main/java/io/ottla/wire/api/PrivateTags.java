@@ -155,9 +155,7 @@ public final class PrivateTags {
     @CarriedBy(FetchResponse.PartitionData.class)
     public static final int COMPACTION = 15_000;
 
-    /** Release 1.2.0 asks for the offsets of records in their place. A replica that ignores this sends the records. */
-    @CarriedBy({FetchRequest.class, FetchResponse.PartitionData.class})
-    public static final int RECEIPT = 15_001;
+    // Release 1.2.0 used 15_001, so that number stays free.
 
     /** Protects the fields of a fetch between two brokers from flipped bits. */
     @CarriedBy({FetchRequest.class, FetchResponse.class})

@@ -18,12 +18,6 @@ public record Listener(String name, String host, int port, Security security, Op
         return security.protocol();
     }
 
-    /** @deprecated see {@link PreReleaseViews} */
-    @Deprecated
-    public Listener(String name, String host, int port, SecurityProtocol protocol, Optional<Endpoint> advertised) {
-        this(name, host, port, PreReleaseViews.security(protocol), advertised);
-    }
-
     /** The claims that a token must have. Empty if the listener takes no tokens, or a plug-in checks them. */
     public Optional<JwtRules> tokenRules() {
         return security instanceof Security.Sasl sasl && sasl.logins().tokens().isPresent()

@@ -6,8 +6,8 @@ import io.ottla.broker.net.Login;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsSettings;
-import io.ottla.broker.sasl.OwnLogins;
 import io.ottla.broker.security.sasl.ClientLogin;
+import io.ottla.broker.security.sasl.OwnLogins;
 import io.ottla.broker.security.sasl.SaslLogins;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigValues;
@@ -39,19 +39,7 @@ public record NetworkSettings(
         SecurityProtocol ofControllers,
         ServerSettings server,
         OwnLogins ownLogins,
-        Map<String, ValueSource> sources)
-        implements PreReleaseViews.OfNetwork {
-
-    /** Settings that hold all of their values themselves. */
-    public NetworkSettings(
-            List<Listener> listeners,
-            List<Listener> controllerListeners,
-            String interBrokerListenerName,
-            SecurityProtocol ofControllers,
-            ServerSettings server,
-            OwnLogins ownLogins) {
-        this(listeners, controllerListeners, interBrokerListenerName, ofControllers, server, ownLogins, Map.of());
-    }
+        Map<String, ValueSource> sources) {
 
     static NetworkSettings of(
             NodeSettings node,
@@ -199,30 +187,4 @@ public record NetworkSettings(
                 tls.flatMap(endpoints -> endpoints.of(listener.name())),
                 logins);
     }
-
-    /** @deprecated see {@link PreReleaseViews} */
-    @Deprecated
-    public record Sockets(int sendBufferBytes, int receiveBufferBytes, int backlog) {
-        public static final int LEFT_TO_SYSTEM = ServerSettings.Sockets.LEFT_TO_SYSTEM;
-    }
-
-    /** @deprecated see {@link PreReleaseViews} */
-    @Deprecated
-    public record Connections(
-            int max,
-            int maxPerIp,
-            Map<String, Integer> maxPerIpOverrides,
-            int maxCreationRate,
-            long maxIdleMs,
-            ListenerLimits ofListeners) {}
-
-    /** @deprecated see {@link PreReleaseViews} */
-    @Deprecated
-    public record ListenerLimits(Map<String, Integer> max, Map<String, Integer> maxCreationRate) {
-        public static final ListenerLimits NONE = new ListenerLimits(Map.of(), Map.of());
-    }
-
-    /** @deprecated see {@link PreReleaseViews} */
-    @Deprecated
-    public record Requests(int maxFrameBytes, int maxInFlight, long maxInFlightBytes) {}
 }

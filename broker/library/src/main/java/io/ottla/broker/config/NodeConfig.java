@@ -2,6 +2,7 @@ package io.ottla.broker.config;
 
 import io.ottla.broker.config.provider.ConfigProviders;
 import io.ottla.broker.coordinator.group.GroupCoordinatorSettings;
+import io.ottla.broker.coordinator.guard.GuardSettings;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinatorSettings;
 import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.net.tls.TlsSettings;
@@ -9,7 +10,6 @@ import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.console.oidc.OidcSettings;
 import io.ottla.broker.observe.prometheus.NameGuard;
 import io.ottla.broker.tier.TierSettings;
-import io.ottla.broker.transaction.GuardSettings;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.decide.ExpectedBrokers;
 import java.nio.file.Path;

@@ -3,7 +3,6 @@ package io.ottla.broker.config;
 import io.ottla.broker.security.jaas.Credentials;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.image.ScramMechanism;
-import io.ottla.wire.io.Uuid;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -55,12 +54,5 @@ public record NodeSettings(
 
     public boolean isController() {
         return roles.contains(Role.CONTROLLER);
-    }
-
-    /** @deprecated see {@link PreReleaseViews} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public NodeSettings(int nodeId, Optional<String> rack, Optional<Uuid> newClusterId) {
-        this(nodeId, Collections.unmodifiableSet(EnumSet.allOf(Role.class)), rack, newClusterId.map(Uuid::toString));
     }
 }

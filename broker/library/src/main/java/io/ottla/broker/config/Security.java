@@ -33,18 +33,6 @@ public sealed interface Security {
      * @param disconnects whether a connection ends when its password of SCRAM is deleted or replaced
      */
     record Sasl(Optional<Tls> tls, SaslSettings logins, boolean disconnects) implements Security {
-        /** A listener whose connections outlast their passwords, as in Kafka. */
-        public Sasl(Optional<Tls> tls, SaslSettings logins) {
-            this(tls, logins, false);
-        }
-
-        /** @deprecated see {@link PreReleaseViews} */
-        @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
-        public Sasl(Optional<Tls> tls, io.ottla.broker.sasl.SaslSettings logins) {
-            this(tls, logins.current());
-        }
-
         @Override
         public SecurityProtocol protocol() {
             return tls.isPresent() ? SecurityProtocol.SASL_SSL : SecurityProtocol.SASL_PLAINTEXT;

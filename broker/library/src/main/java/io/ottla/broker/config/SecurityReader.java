@@ -2,9 +2,9 @@ package io.ottla.broker.config;
 
 import io.ottla.broker.net.tls.HttpsSockets;
 import io.ottla.broker.net.tls.TlsSettings;
-import io.ottla.broker.sasl.OwnLogins;
 import io.ottla.broker.security.oauth.IssuerTls;
 import io.ottla.broker.security.sasl.ClientLogin;
+import io.ottla.broker.security.sasl.OwnLogins;
 import io.ottla.broker.security.sasl.SaslSettingsReader;
 import io.ottla.broker.security.sasl.WrongKeyException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.ottla.broker.config;
 
-import io.ottla.broker.cleaner.CleanerSettings;
-import io.ottla.broker.logs.HousekeepingIntervals;
+import io.ottla.broker.data.cleaner.CleanerSettings;
+import io.ottla.broker.data.logs.HousekeepingIntervals;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.storage.log.SpaceReserve;
 import java.io.IOException;
@@ -35,8 +35,7 @@ public record StorageSettings(
         SpaceReserve reserve,
         HousekeepingIntervals housekeeping,
         int producerIdExpirationMs,
-        CleanerSettings cleaner)
-        implements PreReleaseViews.OfStorage {
+        CleanerSettings cleaner) {
 
     /** @param temporary whether to create a temporary folder, and use it instead of the configured ones */
     static StorageSettings of(ConfigValues values, Map<String, String> given, boolean temporary) {
@@ -98,15 +97,4 @@ public record StorageSettings(
             throw new SettingsException("cannot create a temporary folder: " + e.getMessage());
         }
     }
-
-    /** @deprecated see {@link PreReleaseViews} */
-    @Deprecated
-    public record Cleaner(
-            boolean enabled,
-            int threads,
-            long dedupeBufferBytes,
-            int ioBufferBytes,
-            double ioBufferLoadFactor,
-            double ioMaxBytesPerSecond,
-            long backoffMs) {}
 }

@@ -3,10 +3,10 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.broker.sasl.OwnLogins;
 import io.ottla.broker.security.oauth.IssuerTls;
 import io.ottla.broker.security.oauth.JwtRules;
 import io.ottla.broker.security.oauth.TokenSettings;
+import io.ottla.broker.security.sasl.OwnLogins;
 import io.ottla.broker.security.sasl.SaslMechanism;
 import io.ottla.broker.security.sasl.SaslSettings;
 import java.net.URI;

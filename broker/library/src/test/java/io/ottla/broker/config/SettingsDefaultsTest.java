@@ -2,10 +2,10 @@ package io.ottla.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.coordinator.guard.GuardSettings;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinatorSettings;
 import io.ottla.broker.coordinator.transaction.TransactionSettings;
 import io.ottla.broker.net.ServerSettings;
-import io.ottla.broker.transaction.GuardSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

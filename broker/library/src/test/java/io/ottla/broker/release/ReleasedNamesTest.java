@@ -17,7 +17,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Predicate;
@@ -27,10 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests that the settings, metrics and routes of the release 1.0.0 (commit 5d544def7) still exist. The lists in
- * {@code resources/release} are never made anew. {@link #main} wrote {@code names-1.0.0.txt} with that release's jars.
- * {@code routes-1.0.0.txt} has the routes in its sources, and this test passes with its jars. The files of later
- * releases have the lines that they add.
+ * Tests that the settings, metrics and routes of the former release still exist. {@link #main} writes the list of
+ * names for a new release. The list of routes is taken from the release's sources.
  *
  * <p>{@code ReleasedCommandsTest} in {@code compat-tests} has the commands.
  */
@@ -80,14 +77,9 @@ class ReleasedNamesTest {
     }
 
     private static List<String> released(String name) throws IOException {
-        List<String> lines = new ArrayList<>();
-        for (String release : List.of("1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0")) {
-            try (InputStream text =
-                    ReleasedNamesTest.class.getResourceAsStream("/release/" + name + "-" + release + ".txt")) {
-                lines.addAll(new String(text.readAllBytes(), UTF_8).lines().toList());
-            }
+        try (InputStream text = ReleasedNamesTest.class.getResourceAsStream("/release/" + name + "-1.4.0.txt")) {
+            return new String(text.readAllBytes(), UTF_8).lines().toList();
         }
-        return lines;
     }
 
     @Test

@@ -100,7 +100,7 @@ final class ResponsePieces implements ChunkedInput<ByteBuf>, AutoCloseable {
     }
 
     @Override
-    @Deprecated
+    @SuppressWarnings("deprecation") // Netty's interface still requires this method
     public ByteBuf readChunk(ChannelHandlerContext context) throws IOException {
         ByteBufAllocator allocator = context.alloc();
         return readChunk(allocator);

@@ -36,7 +36,7 @@ public final class SliceRegion extends AbstractReferenceCounted implements FileR
     }
 
     @Override
-    @Deprecated
+    @SuppressWarnings("deprecation") // Netty's interface still requires this method
     public long transfered() {
         return transferred;
     }

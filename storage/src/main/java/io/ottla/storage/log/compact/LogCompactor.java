@@ -5,7 +5,6 @@ import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.compaction.LastRecords;
 import io.ottla.storage.compaction.TombstoneHold;
 import io.ottla.storage.disk.ShortageException;
-import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.read.LogReader;
@@ -23,13 +22,14 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The part of compaction that runs on the log's thread. Decides when to compact the log, and replaces old segments by
  * compacted segments. A cleaner thread writes the compacted segments.
  */
 public final class LogCompactor {
-    private static final Logger LOG = Loggers.of(LogCompactor.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LogCompactor.class);
     private static final long PAUSE_MS = 30_000;
     private static final long PAUSE_MS_MAX = 600_000;
 

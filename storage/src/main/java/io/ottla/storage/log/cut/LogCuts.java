@@ -4,7 +4,6 @@ import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.LogPast;
-import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.compact.LogCompactor;
 import io.ottla.storage.log.read.ColdReads;
@@ -27,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Truncates a follower's log, and keeps the removed records in {@link CutFile}s. Used by the log's thread.
@@ -44,7 +44,7 @@ import org.slf4j.Logger;
  * <p>After a crash at any point, the log has no gap, and each record is in the log, in a cut file, or in both.
  */
 public final class LogCuts {
-    private static final Logger LOG = Loggers.of(LogCuts.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LogCuts.class);
 
     private final LogCutter cutter;
     private final LogState log;

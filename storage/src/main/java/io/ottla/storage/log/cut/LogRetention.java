@@ -1,7 +1,6 @@
 package io.ottla.storage.log.cut;
 
 import io.ottla.storage.disk.Preload;
-import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.TierConfig;
 import io.ottla.storage.log.append.LogAppender;
@@ -20,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Deletes the oldest segments of a log. A tiered log deletes only those that are uploaded or lie before its start, and
@@ -30,7 +30,7 @@ public final class LogRetention {
     public static final int STEP_SEGMENTS = 64;
 
     private static final String DOING = "deleting old segments of";
-    private static final Logger LOG = Loggers.of(LogRetention.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
 
     private final LogCutter cutter;
     private final LogState log;

@@ -1,11 +1,11 @@
 package io.ottla.storage.log.environment;
 
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.SpaceReserve;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tells if a data folder has room for more records. A part of the volume is kept in reserve for the metadata log,
@@ -30,7 +30,7 @@ public final class SpaceGauge {
      */
     private static final int TRUST = 16;
 
-    private static final Logger LOG = Loggers.of(SpaceGauge.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SpaceGauge.class);
 
     private final Disk disk;
     private final Path folder;

@@ -4,7 +4,6 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.ShortageException;
-import io.ottla.storage.log.Loggers;
 import io.ottla.storage.segment.BatchPlace;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.Damage;
@@ -19,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Optional;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads a part of a log from the disk into the page cache, and checks its batches. The log's owner can then read these
@@ -40,7 +40,7 @@ public final class ColdRead {
     /** The segment's log file and its offset index. */
     private static final int OPEN_FILES = 2;
 
-    private static final Logger LOG = Loggers.of(ColdRead.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ColdRead.class);
 
     private final Source source;
     private final long fromOffset;

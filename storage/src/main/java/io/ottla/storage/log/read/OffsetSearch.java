@@ -1,6 +1,5 @@
 package io.ottla.storage.log.read;
 
-import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.segment.BatchPlace;
@@ -19,10 +18,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Searches a log for records by timestamp. Made for one search, on the log's thread. */
 public final class OffsetSearch {
-    private static final Logger LOG = Loggers.of(OffsetSearch.class);
+    private static final Logger LOG = LoggerFactory.getLogger(OffsetSearch.class);
 
     /**
      * After this many bytes, a search returns {@link TimestampSearch.Unfinished}, so that the thread can do other work.

@@ -1,7 +1,6 @@
 package io.ottla.storage.log.read;
 
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.segment.BatchPlace;
 import io.ottla.storage.segment.CorruptLogException;
@@ -13,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks the batches of a slice whose records are in memory, since a byte may change there too. It only tells if the
@@ -25,7 +25,7 @@ public final class SliceCheck {
     /** The segment's log file and its offset index. */
     private static final int OPEN_FILES = 2;
 
-    private static final Logger LOG = Loggers.of(SliceCheck.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SliceCheck.class);
 
     private final Disk disk;
     private final Path folder;

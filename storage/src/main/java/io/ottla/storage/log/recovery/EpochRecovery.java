@@ -5,7 +5,6 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.epoch.LeaderEpochCache;
 import io.ottla.storage.log.LeaderEpochCheckpoint;
-import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.wire.batch.RecordBatch;
@@ -16,13 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Recovers a log's leader epochs from the file {@code leader-epoch-checkpoint}. Takes epochs that the file lacks from
  * the batches. Used by one {@link LogRecovery}.
  */
 final class EpochRecovery {
-    private static final Logger LOG = Loggers.of(EpochRecovery.class);
+    private static final Logger LOG = LoggerFactory.getLogger(EpochRecovery.class);
 
     private final Disk disk;
     private final Path file;

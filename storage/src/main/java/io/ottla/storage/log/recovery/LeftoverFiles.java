@@ -3,7 +3,6 @@ package io.ottla.storage.log.recovery;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.CutRecords;
-import io.ottla.storage.log.Loggers;
 import io.ottla.storage.segment.FilePool;
 import io.ottla.storage.segment.SegmentEnd;
 import io.ottla.storage.segment.SegmentFileName;
@@ -16,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Cleans up a partition's folder before its log is opened. An interrupted deletion or compaction, by Ottla or by Kafka,
@@ -34,7 +34,7 @@ import org.slf4j.Logger;
  * {@code .swap} files and the index files without a segment are simply deleted.
  */
 final class LeftoverFiles {
-    private static final Logger LOG = Loggers.of(LeftoverFiles.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LeftoverFiles.class);
     /** Deleted snapshots of the metadata log. The controller takes care of them. */
     private static final String QUORUM_SNAPSHOT_DELETED = ".checkpoint.deleted";
 

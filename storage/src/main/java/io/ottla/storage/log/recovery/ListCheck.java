@@ -3,7 +3,6 @@ package io.ottla.storage.log.recovery;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.epoch.LeaderEpochCache;
 import io.ottla.storage.log.LogTrust;
-import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.state.LogHealth;
@@ -23,6 +22,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the records that a replica's log has lost, by comparing its segments with its {@link SegmentList}. A lost segment
@@ -33,7 +33,7 @@ import org.slf4j.Logger;
  * between segments is {@linkplain LogHealth#doubtedGaps in doubt}, unless compaction may have made it.
  */
 final class ListCheck {
-    private static final Logger LOG = Loggers.of(LogRecovery.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
 
     private final Disk disk;
     private final RecoveryRequest request;

@@ -6,7 +6,6 @@ import io.ottla.storage.disk.Fsync;
 import io.ottla.storage.disk.Sectors;
 import io.ottla.storage.log.CutRecords;
 import io.ottla.storage.log.LogTrust;
-import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.state.LogHealth;
 import io.ottla.storage.log.state.SegmentList;
@@ -24,6 +23,7 @@ import java.util.NavigableSet;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes the {@code .log} files in a partition's folder those of its complete {@link SegmentList}.
@@ -37,7 +37,7 @@ import org.slf4j.Logger;
  * </ul>
  */
 final class ListedFiles {
-    private static final Logger LOG = Loggers.of(LogRecovery.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
 
     private final Disk disk;
     private final RecoveryRequest request;

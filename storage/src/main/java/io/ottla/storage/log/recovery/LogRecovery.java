@@ -7,7 +7,6 @@ import io.ottla.storage.log.CutRecords;
 import io.ottla.storage.log.LogCheckpoint;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.LogTrust;
-import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.state.LogHealth;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Opens a partition's folder and puts the log in order.
@@ -54,7 +54,7 @@ import org.slf4j.Logger;
  * <p>An instance recovers one folder. Any thread may run it, and then hands the result to the log's owner.
  */
 public final class LogRecovery {
-    private static final Logger LOG = Loggers.of(LogRecovery.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
     private static final int BLOCK_BYTES = 256 * 1024;
     private static final int OPEN_FILES_MAX = 4;
 

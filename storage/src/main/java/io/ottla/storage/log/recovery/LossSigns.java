@@ -3,7 +3,6 @@ package io.ottla.storage.log.recovery;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.journal.JournalMark;
 import io.ottla.storage.log.LogTrust;
-import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.recovery.ExpectedLog.Kept;
 import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.segment.LogSegment;
@@ -11,13 +10,14 @@ import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.storage.segment.SegmentFileName.Kind;
 import java.util.List;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the losses that a list of segments cannot show: those in the growing segment, and those of a log without other
  * replicas. Checkpoints, snapshots and the marks of the journal tell of them.
  */
 record LossSigns(FoundLog found, RecoveryRequest request) {
-    private static final Logger LOG = Loggers.of(LogRecovery.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
 
     /** Kafka leaves most logs out of its checkpoint of start offsets. The first epoch then tells the start. */
     void checkStart(Segments segments, List<EpochEntry> epochs) {

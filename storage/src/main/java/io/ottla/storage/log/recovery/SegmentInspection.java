@@ -1,7 +1,6 @@
 package io.ottla.storage.log.recovery;
 
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.state.SegmentList;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.CorruptLogException;
@@ -23,13 +22,14 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Opens the segments in a partition's folder, and finds those whose index files have to be rebuilt. Looks only at file
  * names, file sizes and a few entries. Used by one {@link LogRecovery}.
  */
 final class SegmentInspection {
-    private static final Logger LOG = Loggers.of(SegmentInspection.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SegmentInspection.class);
 
     private final Disk disk;
     private final RecoveryRequest request;

@@ -5,7 +5,6 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.FileSteps;
 import io.ottla.storage.disk.Fsync;
-import io.ottla.storage.log.Loggers;
 import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.segment.BackgroundWrite;
 import io.ottla.storage.segment.DeletedName;
@@ -23,6 +22,7 @@ import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The {@code <offset>.snapshot} files of a partition, with the producer state at that offset. Each segment but the
@@ -30,7 +30,7 @@ import org.slf4j.Logger;
  * recovers the log.
  */
 public final class ProducerSnapshotFiles {
-    private static final Logger LOG = Loggers.of(ProducerSnapshotFiles.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ProducerSnapshotFiles.class);
 
     private final Disk disk;
     private final Path folder;

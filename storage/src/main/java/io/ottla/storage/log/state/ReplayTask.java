@@ -3,7 +3,6 @@ package io.ottla.storage.log.state;
 import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.LogCondition;
-import io.ottla.storage.log.Loggers;
 import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.producer.ProducerStateTable;
 import io.ottla.storage.segment.CorruptLogException;
@@ -16,13 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the producers at the offset of a truncation, which may take the read of a whole segment. The log's owner creates
  * the task, any thread may {@link #run} it, and the owner then {@linkplain #restoreIn uses} it. It changes no file.
  */
 public final class ReplayTask {
-    private static final Logger LOG = Loggers.of(ReplayTask.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ReplayTask.class);
 
     /** The log's owner reads less than this itself. */
     private static final int BYTES_MIN = 512 << 10;

@@ -69,32 +69,19 @@ function savedLine (topic, partitionCount, message) {
   return `${inert(`{${fields.filter(Boolean).join()}}`)}\n`
 }
 
-/** The file for `ottla write`, with each partition in its order. */
-const RECORDS_FILE = {
-  order: shown => [...shown].sort((one, other) => one.partition - other.partition || one.offset - other.offset),
-  line: savedLine,
-  lacksPart: isIncomplete,
-  marks: '"incomplete"'
-}
-
-/** The file of release 1.2, which scripts still read. It has the messages of the HTTP API, in the order of the page. */
-const FORMER_FILE = {
-  order: shown => [...shown],
-  line: (topic, partitionCount, message) => `${inert(JSON.stringify({ topic, ...message }))}\n`,
-  lacksPart: hasLongPart,
-  marks: '"cut" or "moreHeaders"'
-}
-
-/** Saves messages in one of these forms, and returns a notice. `readWhole` reads a long message again, if it still exists. */
-async function saveMessages (form, topic, shown, readWhole) {
-  const inOrder = form.order(shown)
+/**
+ * Saves messages as a file for `ottla write`, with each partition in its order, and returns a notice. `readWhole` reads a
+ * long message again, if it still exists.
+ */
+async function saveMessages (topic, shown, readWhole) {
+  const inOrder = [...shown].sort((one, other) => one.partition - other.partition || one.offset - other.offset)
   const { partitionCount } = await ask(`topics/${part(topic)}`).catch(() => ({}))
   const messages = []
   for (const message of inOrder) messages.push((hasLongPart(message) && await readWhole(message)) || message)
-  const href = URL.createObjectURL(new Blob(messages.map(message => form.line(topic, partitionCount, message)), { type: 'application/x-ndjson' }))
+  const href = URL.createObjectURL(new Blob(messages.map(message => savedLine(topic, partitionCount, message)), { type: 'application/x-ndjson' }))
   h('a', { href, download: `${topic}.jsonl` }).click()
   setTimeout(() => URL.revokeObjectURL(href), PATIENCE_MS)
-  const incomplete = messages.filter(form.lacksPart).length
+  const incomplete = messages.filter(isIncomplete).length
   return [`Saved ${some(messages.length, 'message')}. `, incomplete > 0 &&
-    h('span', { class: 'warning' }, `The file has only a part of ${incomplete}, marked by ${form.marks}. 'ottla read --json' gets all.`)]
+    h('span', { class: 'warning' }, `The file has only a part of ${incomplete}, marked by "incomplete". 'ottla read --json' gets all.`)]
 }

@@ -318,8 +318,8 @@ class Topic {
         offset: ['Offset', h('input', { name: 'at', type: 'number', value: wanted.at, min: 0, onchange: change })]
       }[wanted.from]),
       h('div', { class: 'actions' }, button('Search the whole topic', this.searchAll), button('Copy link', () => this.tell(copyLink())),
-        messages.length > 0 && [[`Save ${some(messages.length, 'message')}`, RECORDS_FILE], ['Save as 1.2 did', FORMER_FILE]]
-          .map(([text, form]) => button(text, () => this.tell(saveMessages(form, this.title, messages, this.readWhole))))))
+        messages.length > 0 && button(`Save ${some(messages.length, 'message')}`,
+          () => this.tell(saveMessages(this.title, messages, this.readWhole)))))
   }
 
   showSending (it) {

@@ -6,7 +6,6 @@ import io.ottla.broker.coordinator.transaction.TransactionalProducer;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.broker.transaction.GuardSettings;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.producer.Verification;
 import io.ottla.storage.producer.VerificationRequest;

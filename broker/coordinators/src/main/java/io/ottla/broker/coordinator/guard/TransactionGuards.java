@@ -7,7 +7,6 @@ import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.broker.transaction.GuardSettings;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;

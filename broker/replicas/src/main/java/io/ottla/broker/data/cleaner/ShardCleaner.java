@@ -1,6 +1,5 @@
 package io.ottla.broker.data.cleaner;
 
-import io.ottla.broker.cleaner.CleanerSettings;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.ReplicatedPartitions;

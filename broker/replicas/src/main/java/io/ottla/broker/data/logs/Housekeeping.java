@@ -2,7 +2,6 @@ package io.ottla.broker.data.logs;
 
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
-import io.ottla.broker.logs.HousekeepingIntervals;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.Moment;
 import io.ottla.storage.TopicPartition;

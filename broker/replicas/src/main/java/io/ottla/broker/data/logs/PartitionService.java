@@ -1,6 +1,6 @@
 package io.ottla.broker.data.logs;
 
-import io.ottla.broker.cleaner.CleanerSettings;
+import io.ottla.broker.data.cleaner.CleanerSettings;
 import io.ottla.broker.data.cleaner.LogCleaner;
 import io.ottla.broker.data.follow.ReversalCuts;
 import io.ottla.broker.data.partition.ClusterView;
@@ -10,7 +10,6 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionLifecycle;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
-import io.ottla.broker.logs.HousekeepingIntervals;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;

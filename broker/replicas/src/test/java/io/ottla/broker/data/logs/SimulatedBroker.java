@@ -1,12 +1,11 @@
 package io.ottla.broker.data.logs;
 
-import io.ottla.broker.cleaner.CleanerSettings;
+import io.ottla.broker.data.cleaner.CleanerSettings;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.RequestContext;
-import io.ottla.broker.logs.HousekeepingIntervals;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.session.Principal;

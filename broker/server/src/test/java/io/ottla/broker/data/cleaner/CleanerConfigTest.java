@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
-import io.ottla.broker.cleaner.CleanerSettings;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.MetricsRegistry;

@@ -9,7 +9,6 @@ import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.ImageBuilder;
 import io.ottla.storage.dirs.OffsetCheckpoint;
 import io.ottla.storage.disk.sim.SimulatedDisk;
-import io.ottla.storage.log.Loggers;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.recovery.LogRecovery;
 import io.ottla.wire.io.Uuid;
@@ -138,7 +137,7 @@ class LostRecordsTest {
 
     private static List<String> warningsOfRestart(SimulatedBroker stopped) {
         return warningsOf(
-                Loggers.of(LogRecovery.class).getName(),
+                LogRecovery.class.getName(),
                 () -> stopped.startAgain(stopped.disk).stop());
     }
 

@@ -1,4 +1,4 @@
-package io.ottla.broker.logs;
+package io.ottla.broker.data.logs;
 
 import io.ottla.controller.configdef.ConfigValues;
 

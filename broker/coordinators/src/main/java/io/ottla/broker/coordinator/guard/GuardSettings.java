@@ -1,4 +1,4 @@
-package io.ottla.broker.transaction;
+package io.ottla.broker.coordinator.guard;
 
 import io.ottla.controller.configdef.ConfigValues;
 

@@ -1,6 +1,5 @@
-package io.ottla.broker.sasl;
+package io.ottla.broker.security.sasl;
 
-import io.ottla.broker.security.sasl.ClientLogin;
 import java.util.Optional;
 
 /** This node's logins at other nodes. Empty where nodes let each other in without a login. */

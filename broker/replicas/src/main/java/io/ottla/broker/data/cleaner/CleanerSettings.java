@@ -1,4 +1,4 @@
-package io.ottla.broker.cleaner;
+package io.ottla.broker.data.cleaner;
 
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigValues;
