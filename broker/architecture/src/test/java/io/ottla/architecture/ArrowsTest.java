@@ -12,6 +12,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -36,10 +37,13 @@ class ArrowsTest {
             "provision",
             "mirror",
             "transfer",
-            "api",
             "observe",
             "schemas",
             "tier",
+            "plugins",
+            "api",
+            "observe.status.sign",
+            "observe.logging",
             "coordinator",
             "control",
             "data",
@@ -78,7 +82,8 @@ class ArrowsTest {
         String home = homeOf(type) + ".";
         return IntStream.range(0, GROUPS.size())
                 .filter(rank -> home.startsWith(GROUPS.get(rank) + "."))
-                .findFirst()
+                .boxed()
+                .max(Comparator.comparingInt(rank -> GROUPS.get(rank).length()))
                 .orElseThrow(() -> new AssertionError(type.getName() + " belongs to no group"));
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks the name and the package of each handler. Its name ends with that of its API, and it lies in a family below
- * {@code api}. Handlers that serve several APIs are left out, such as those in {@code control.link}.
+ * {@code api}, or in its feature. Handlers that serve several APIs are left out, such as those in {@code control.link}.
  */
 class HandlersTest {
     private static final String PACKAGE = "io.ottla.broker.api.";
@@ -42,7 +42,8 @@ class HandlersTest {
                 boolean fits = Arrays.stream(ApiKey.values())
                         .map(ApiKey::apiName)
                         .anyMatch(api -> handler.getSimpleName().endsWith(api + SUFFIX)
-                                && handler.getPackageName().startsWith(PACKAGE));
+                                && (handler.getPackageName().startsWith(PACKAGE)
+                                        || handler.getPackageName().endsWith(".telemetry")));
                 events.add(new SimpleConditionEvent(handler, fits, handler.getName()));
             }
         };

@@ -2,6 +2,7 @@ package io.ottla.broker.config;
 
 import io.ottla.broker.config.provider.ForbiddenProvider;
 import io.ottla.broker.net.tls.TlsSettings;
+import io.ottla.broker.plugins.PluginLogin;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.LoginClasses;
 import io.ottla.broker.security.sasl.SaslSettingsReader;
@@ -75,7 +76,7 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogin> lo
         }
         try {
             return SaslSettingsReader.ofCommand(LISTENER, ofNode, SecurityReader::issuerTls)
-                    .ownLogin(SecurityReader.AT_BROKERS);
+                    .ownLogin(SecurityReader.AT_BROKERS, PluginLogin::new);
         } catch (WrongKeyException e) {
             if (keys.containsKey(USER_OF_LIBRDKAFKA) && !keys.containsKey(JAAS)) {
                 throw SettingsException.about(

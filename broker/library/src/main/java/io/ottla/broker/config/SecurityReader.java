@@ -2,6 +2,7 @@ package io.ottla.broker.config;
 
 import io.ottla.broker.net.tls.HttpsSockets;
 import io.ottla.broker.net.tls.TlsSettings;
+import io.ottla.broker.plugins.PluginLogin;
 import io.ottla.broker.security.oauth.IssuerTls;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.OwnLogins;
@@ -91,7 +92,8 @@ final class SecurityReader {
             return Optional.empty();
         }
         try {
-            return Optional.of(new SaslSettingsReader(listener, given, SecurityReader::issuerTls).ownLogin(key));
+            return Optional.of(
+                    new SaslSettingsReader(listener, given, SecurityReader::issuerTls).ownLogin(key, PluginLogin::new));
         } catch (WrongKeyException e) {
             throw SettingsException.about(e.key(), e.getMessage());
         }

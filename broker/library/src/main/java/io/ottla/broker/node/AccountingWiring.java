@@ -1,10 +1,10 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.api.discovery.OwnQuestion;
-import io.ottla.broker.api.discovery.TrafficQuestion;
 import io.ottla.broker.node.machine.Server;
 import io.ottla.broker.observe.scrape.ScrapedValues;
 import io.ottla.broker.observe.traffic.TrafficAccounts;
+import io.ottla.broker.observe.traffic.TrafficQuestion;
 import java.util.Optional;
 
 /** The accounting of traffic by user and client id. Made only if the settings turn it on. */

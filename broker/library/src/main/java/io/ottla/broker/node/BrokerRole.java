@@ -28,6 +28,7 @@ import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.client.NodeClient;
+import io.ottla.broker.tier.TierSigns;
 import io.ottla.controller.Controller;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.dirs.LogDirs;
@@ -244,7 +245,7 @@ final class BrokerRole {
         signs.addAll(Signs.ofBudget(node.budget()));
         signs.addAll(Signs.ofMissingSources(partitions().views().current()));
         signs.addAll(Signs.ofRestores(partitions().views().current()));
-        tier.tiering().ifPresent(tiering -> signs.addAll(Signs.ofTier(tiering.snapshot())));
+        tier.tiering().ifPresent(tiering -> signs.addAll(TierSigns.of(tiering.snapshot())));
         network.tls()
                 .map(TlsEndpoints::certificates)
                 .orElse(Map.of())

@@ -3,7 +3,7 @@ package io.ottla.broker.node;
 import io.ottla.broker.api.fetch.FetchHandler;
 import io.ottla.broker.api.log.LogHandlers;
 import io.ottla.broker.api.produce.ProduceHandler;
-import io.ottla.broker.api.produce.SchemaSource;
+import io.ottla.broker.api.produce.ProduceHooks;
 import io.ottla.broker.config.BrokerSettings;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.coordinator.guard.TransactionGuards;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** The handlers of the APIs that work on this broker's copies of partitions. */
-record DataHandlers(PartitionService service, TransactionGuards guards, ClientQuotas quotas, SchemaSource schemas) {
+record DataHandlers(PartitionService service, TransactionGuards guards, ClientQuotas quotas, ProduceHooks hooks) {
     /**
      * Creates the handlers.
      *
@@ -30,7 +30,7 @@ record DataHandlers(PartitionService service, TransactionGuards guards, ClientQu
         ClusterViews views = service.views();
         BrokerSettings broker = settings.broker();
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(LogHandlers.of(service));
-        handlers.add(new ProduceHandler(partitions, views, guards, quotas, settings.compressionCheck(), schemas));
+        handlers.add(new ProduceHandler(partitions, views, guards, quotas, settings.compressionCheck(), hooks));
         handlers.add(new FetchHandler(
                 partitions,
                 views,

@@ -7,11 +7,12 @@ import io.ottla.broker.config.Security;
 import io.ottla.broker.control.link.ForwardedApis;
 import io.ottla.broker.dispatch.Authorizer;
 import io.ottla.broker.net.ListenAddress;
-import io.ottla.broker.security.plugin.BuiltPrincipals;
-import io.ottla.broker.security.plugin.PluginAuthorizer;
-import io.ottla.broker.security.plugin.PluginGate;
+import io.ottla.broker.plugins.BuiltPrincipals;
+import io.ottla.broker.plugins.PluginAuthorizer;
+import io.ottla.broker.plugins.PluginGate;
+import io.ottla.broker.plugins.PluginMechanism;
+import io.ottla.broker.security.sasl.HostedMechanism;
 import io.ottla.broker.security.sasl.LoginClasses;
-import io.ottla.broker.security.sasl.PluginMechanism;
 import io.ottla.broker.security.sasl.SaslLogins;
 import io.ottla.broker.security.sasl.SaslMechanism;
 import io.ottla.controller.Controller;
@@ -41,7 +42,7 @@ final class PluginWiring {
     private final Node node;
     private final Map<String, String> given;
     private final Map<String, BuiltPrincipals> builders = new HashMap<>();
-    private final Map<String, Map<SaslMechanism, PluginMechanism>> mechanisms = new HashMap<>();
+    private final Map<String, Map<SaslMechanism, HostedMechanism>> mechanisms = new HashMap<>();
     private final Optional<Bridge.Policies> policies;
     private final Optional<HostedAuthorizer> hosted;
     private Optional<PluginAuthorizer> authorizer = Optional.empty();
@@ -120,7 +121,7 @@ final class PluginWiring {
     }
 
     /** The mechanisms of a listener whose logins a plug-in checks. */
-    Map<SaslMechanism, PluginMechanism> mechanismsOf(String listener) {
+    Map<SaslMechanism, HostedMechanism> mechanismsOf(String listener) {
         return mechanisms.getOrDefault(listener, Map.of());
     }
 

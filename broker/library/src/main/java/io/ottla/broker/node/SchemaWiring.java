@@ -1,11 +1,18 @@
 package io.ottla.broker.node;
 
+import io.ottla.broker.api.produce.ProduceHooks;
+import io.ottla.broker.data.append.ConditionalAppend;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.schemas.SchemaAppends;
 import io.ottla.broker.schemas.SchemaService;
-import io.ottla.broker.schemas.Schemas;
+import io.ottla.broker.schemas.SchemaValidator;
 import io.ottla.broker.shard.Lazy;
+import io.ottla.wire.message.ProduceRequest;
+import io.ottla.wire.message.ProduceResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -17,6 +24,7 @@ import java.util.function.Supplier;
 final class SchemaWiring implements BrokerPart {
     private final Node node;
     private final Lazy<SchemaService> service;
+    private final Lazy<SchemaAppends> appends;
 
     /** Null until the registry runs. Unlike {@link #service}, it never makes the controller's loop wait or fail. */
     private volatile SchemaService running;
@@ -38,12 +46,26 @@ final class SchemaWiring implements BrokerPart {
                 return running;
             }
         });
+        this.appends = new Lazy<>(new Supplier<>() {
+            @Override
+            public SchemaAppends get() {
+                return new SchemaAppends(partitions.partitions(), partitions.views());
+            }
+        });
         node.parts().add("The schema registry", this::stop);
     }
 
-    /** The first call of {@code get} reads jars, so no I/O loop should make it. */
-    Supplier<? extends Schemas> lazy() {
-        return service;
+    ProduceHooks extend(ProduceHooks hooks) {
+        return hooks.validating(new SchemaValidator(service, node.metrics())).intercepting(this::takesAppend);
+    }
+
+    private boolean takesAppend(RequestContext context, ProduceRequest request, Responder<ProduceResponse> responder) {
+        boolean isConditional = request.acks() == ConditionalAppend.ACKS
+                && ConditionalAppend.in(request).isPresent();
+        if (isConditional) {
+            appends.get().handle(context, request, responder);
+        }
+        return isConditional;
     }
 
     SchemaService service() {

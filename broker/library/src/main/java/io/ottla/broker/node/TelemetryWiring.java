@@ -1,11 +1,11 @@
 package io.ottla.broker.node;
 
-import io.ottla.broker.api.telemetry.TelemetryHandlers;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.LazyHandler;
 import io.ottla.broker.observe.prometheus.PageSection;
 import io.ottla.broker.observe.telemetry.ClientTelemetry;
+import io.ottla.broker.observe.telemetry.TelemetryHandlers;
 import io.ottla.broker.shard.Lazy;
 import io.ottla.broker.shard.Shards;
 import io.ottla.controller.Controller;

@@ -1,6 +1,6 @@
 package io.ottla.broker.node;
 
-import io.ottla.broker.api.produce.SchemaSource;
+import io.ottla.broker.api.produce.ProduceHooks;
 import io.ottla.broker.coordinator.guard.TransactionGuards;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.dispatch.ApiHandler;
@@ -17,7 +17,7 @@ final class TrafficWiring implements BrokerPart {
     private final PartitionService service;
     private final TransactionGuards guards;
     private final ClientQuotas quotas;
-    private final SchemaSource schemas;
+    private final ProduceHooks hooks;
     private final Optional<ZoneWiring> zones;
 
     TrafficWiring(Node node, Shards shards, PartitionService service, TransactionGuards guards, SchemaWiring registry) {
@@ -26,7 +26,7 @@ final class TrafficWiring implements BrokerPart {
         this.guards = guards;
         this.quotas = new ClientQuotas(
                 shards.all(), QuotaWindow.of(node.settings().configs().values()), node.budget());
-        this.schemas = new SchemaSource(registry.lazy(), node.metrics());
+        this.hooks = registry.extend(ProduceHooks.builtIn(service.partitions(), service.views()));
         // The settings have dropped any selector but the rack-aware one.
         boolean hasSelector = !node.settings()
                 .configs()
@@ -61,6 +61,6 @@ final class TrafficWiring implements BrokerPart {
 
     @Override
     public List<ApiHandler<?, ?>> handlers(ControllerAccess cluster) {
-        return new DataHandlers(service, guards, quotas, schemas).create(node.settings(), node.random(), node.budget());
+        return new DataHandlers(service, guards, quotas, hooks).create(node.settings(), node.random(), node.budget());
     }
 }

@@ -4,16 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.ottla.broker.api.DecidingController;
-import io.ottla.broker.api.Requests;
 import io.ottla.broker.api.discovery.DiscoveryHandlers;
 import io.ottla.broker.api.discovery.NodeAddresses;
 import io.ottla.broker.api.group.GroupHandlers;
 import io.ottla.broker.api.group.GroupRequests;
+import io.ottla.broker.api.produce.ProduceHooks;
 import io.ottla.broker.api.share.ShareHandlers;
 import io.ottla.broker.api.sharegroup.ShareGroupHandlers;
 import io.ottla.broker.api.sharestate.ShareStateHandlers;
 import io.ottla.broker.api.streams.StreamsHandlers;
-import io.ottla.broker.api.telemetry.TelemetryHandlers;
 import io.ottla.broker.api.transaction.TransactionHandlers;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.control.link.BrokerCommands;
@@ -31,6 +30,7 @@ import io.ottla.broker.dispatch.quota.ClientQuotas;
 import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.dispatch.quota.QuotaWindow;
 import io.ottla.broker.observe.status.sign.HangNotices;
+import io.ottla.broker.observe.telemetry.TelemetryHandlers;
 import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.quorum.KnownQuorum;
 import io.ottla.controller.raft.ReplicaKey;
@@ -88,7 +88,11 @@ class RefusedVersionsTest {
                 List::of,
                 new HangNotices(() -> 0, () -> true),
                 List.of()));
-        handlers.add(new DataHandlers(broker.service, null, quotas, Requests.NO_SCHEMAS)
+        handlers.add(new DataHandlers(
+                        broker.service,
+                        null,
+                        quotas,
+                        ProduceHooks.builtIn(broker.service.partitions(), broker.service.views()))
                 .create(settings, new Random(1), StateBudget.unlimited()));
         handlers.add(ShareGroupHandlers.of(groups, () -> null, null, controller::image));
         handlers.add(ShareHandlers.of(() -> null, quotas, 1));

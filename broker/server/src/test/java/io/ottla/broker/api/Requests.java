@@ -2,7 +2,8 @@ package io.ottla.broker.api;
 
 import io.ottla.broker.api.fetch.FetchHandler;
 import io.ottla.broker.api.produce.ProduceHandler;
-import io.ottla.broker.api.produce.SchemaSource;
+import io.ottla.broker.api.produce.ProduceHooks;
+import io.ottla.broker.api.produce.RecordValidator;
 import io.ottla.broker.coordinator.guard.GuardSettings;
 import io.ottla.broker.coordinator.guard.LostMarkers;
 import io.ottla.broker.coordinator.guard.ScriptedTransactions;
@@ -23,6 +24,7 @@ import io.ottla.wire.message.ProduceResponse;
 import io.ottla.wire.message.ProduceResponse.PartitionProduceResponse;
 import io.ottla.wire.record.metadata.ClientQuotaRecord;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 
 /** For tests: produces to a simulated broker and fetches from it, by topic name. */
@@ -31,13 +33,6 @@ public final class Requests {
     public static final int PRODUCE = 12;
     /** The last version of Fetch with topic names. Later versions have topic ids. */
     public static final int FETCH = 12;
-
-    /** For brokers whose topics have no validation, and so must not need the registry. */
-    public static final SchemaSource NO_SCHEMAS = new SchemaSource(
-            () -> {
-                throw new AssertionError("Produce has asked for the schema registry");
-            },
-            new MetricsRegistry());
 
     public final SimulatedBroker broker;
     public final ScriptedTransactions transactions;
@@ -51,10 +46,10 @@ public final class Requests {
     }
 
     public Requests(SimulatedBroker broker, CompressionCheck check) {
-        this(broker, check, NO_SCHEMAS);
+        this(broker, check, Optional.empty());
     }
 
-    public Requests(SimulatedBroker broker, CompressionCheck check, SchemaSource schemas) {
+    public Requests(SimulatedBroker broker, CompressionCheck check, Optional<RecordValidator> validator) {
         this.broker = broker;
         this.transactions = new ScriptedTransactions();
         this.guards = new TransactionGuards(
@@ -65,8 +60,10 @@ public final class Requests {
                 new MetricsRegistry());
         this.quotas = new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000), StateBudget.unlimited());
         broker.follow((image, delta) -> quotas.onImage(image, image, delta));
+        ProduceHooks builtIn = ProduceHooks.builtIn(broker.service.partitions(), broker.service.views());
+        ProduceHooks hooks = validator.map(builtIn::validating).orElse(builtIn);
         this.produce =
-                new ProduceHandler(broker.service.partitions(), broker.service.views(), guards, quotas, check, schemas);
+                new ProduceHandler(broker.service.partitions(), broker.service.views(), guards, quotas, check, hooks);
         this.fetch = new FetchHandler(
                 broker.service.partitions(),
                 broker.service.views(),

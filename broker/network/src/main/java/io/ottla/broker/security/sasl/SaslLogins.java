@@ -77,17 +77,17 @@ public final class SaslLogins implements Supplier<Login> {
     }
 
     /** Returns the same logins, with the plug-ins for the {@linkplain SaslSettings#hosted hosted} mechanisms. */
-    public Supplier<Login> with(Map<SaslMechanism, PluginMechanism> hosted) {
+    public Supplier<Login> with(Map<SaslMechanism, HostedMechanism> hosted) {
         Function<SaslMechanism, SaslServer> servers = serversWith(hosted);
         return () -> new SaslLogin(settings, new SaslSession(settings, servers), outcomes, connections);
     }
 
     /** Returns the same logins for an HTTP port. */
-    public LoginTrial trialWith(Map<SaslMechanism, PluginMechanism> hosted) {
+    public LoginTrial trialWith(Map<SaslMechanism, HostedMechanism> hosted) {
         return new LoginTrial(settings, serversWith(hosted), outcomes, random);
     }
 
-    private Function<SaslMechanism, SaslServer> serversWith(Map<SaslMechanism, PluginMechanism> hosted) {
+    private Function<SaslMechanism, SaslServer> serversWith(Map<SaslMechanism, HostedMechanism> hosted) {
         return mechanism ->
                 settings.hosted().contains(mechanism) ? hosted.get(mechanism).begin() : server(mechanism);
     }

@@ -6,7 +6,7 @@ import io.ottla.controller.access.UserGroups;
 import java.util.Optional;
 
 /** The server's side of one login with one mechanism. For use by one thread at a time. */
-interface SaslServer {
+public interface SaslServer {
 
     /** Takes the client's next message. Not called again after {@link Step.LoggedIn} or {@link Step.Refused}. */
     Step step(byte[] message);
@@ -39,7 +39,7 @@ interface SaslServer {
          * @param groups the groups in the client's OAuth token
          */
         record LoggedIn(String user, byte[] message, long lifeMs, boolean byToken, UserGroups groups) implements Step {
-            LoggedIn(String user, byte[] message, long lifeMs, boolean byToken) {
+            public LoggedIn(String user, byte[] message, long lifeMs, boolean byToken) {
                 this(user, message, lifeMs, byToken, UserGroups.NONE);
             }
 

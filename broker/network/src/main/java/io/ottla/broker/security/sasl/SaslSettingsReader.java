@@ -146,13 +146,14 @@ public final class SaslSettingsReader {
      * Reads the login of this node at the same listener of other nodes.
      *
      * @param key the key that names the mechanism, such as {@code sasl.mechanism.inter.broker.protocol}
+     * @param plugins makes the login if foreign classes give its credentials
      */
-    public ClientLogin ownLogin(String key) {
+    public ClientLogin ownLogin(String key, HostedLogins plugins) {
         String name = (String) value(key);
         SaslMechanism mechanism = SaslMechanism.named(name)
                 .orElseThrow(() -> WrongKeyException.of(key, name, names(Stream.of(SaslMechanism.values()))));
         if (!classes.of(mechanism).isEmpty()) {
-            return PluginLogin.of(classes, mechanism);
+            return plugins.of(classes, mechanism, classes.of(mechanism));
         }
         if (mechanism == SaslMechanism.GSSAPI) {
             return new KerberosSettingsReader(this).ownLogin(key);
@@ -160,7 +161,7 @@ public final class SaslSettingsReader {
         if (mechanism == SaslMechanism.OAUTHBEARER) {
             OwnOauthSettingsReader oauth = new OwnOauthSettingsReader(this);
             return isOfCommand() && oauth.needsKafkasClasses()
-                    ? PluginLogin.byKafkasClasses(classes, mechanism, key)
+                    ? plugins.of(classes, mechanism, List.of(key))
                     : new TokenLogin(TokenSource.of(oauth.read()));
         }
         MechanismModules modules = modules(mechanism);

@@ -7,11 +7,16 @@ import io.ottla.broker.security.sasl.SaslClient.LoginException;
 import java.util.random.RandomGenerator;
 
 /** This node's logins at other nodes by OAUTHBEARER (RFC 7628). */
-final class TokenLogin implements ClientLogin {
+public final class TokenLogin implements ClientLogin {
     private final TokenSource tokens;
 
     TokenLogin(TokenSource tokens) {
         this.tokens = tokens;
+    }
+
+    /** Begins a login whose first message, with the token, was made elsewhere. */
+    public static SaslClient clientSending(byte[] message) {
+        return new Client(message);
     }
 
     @Override

@@ -17,6 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Tag("full")
 class AbsentWhenOffTest {
+    /** The few classes by which a feature waits for its first use. */
+    private static final List<String> ENTRANCES = List.of(".schemas.SchemaValidator ");
+
     @TempDir
     Path folder;
 
@@ -26,6 +29,7 @@ class AbsentWhenOffTest {
 
         assertThat(loaded).anyMatch(line -> line.contains("io.ottla.broker.metrics.MetricsRegistry"));
         assertThat(loaded)
+                .filteredOn(line -> ENTRANCES.stream().noneMatch(line::contains))
                 .noneMatch(line -> line.contains("io.ottla.broker.observe.prometheus")
                         || line.contains("io.ottla.broker.observe.console")
                         || line.contains("io.ottla.broker.observe.web")
@@ -61,7 +65,7 @@ class AbsentWhenOffTest {
                         || line.matches(".*] io[.]ottla[.]\\S*[pP]lugin.*")
                         || line.contains("] org.apache.kafka")
                         || line.contains("com.google.protobuf")
-                        || line.contains("io.ottla.broker.api.telemetry")
+                        || line.matches(".*Telemetry\\w*Handler.*")
                         || line.contains("io.ottla.broker.observe.health.FirstCatchUp")
                         || line.contains("io.ottla.broker.observe.health.Readiness"));
     }

@@ -28,7 +28,7 @@ import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.access.Operation;
-import io.ottla.schemas.topic.SchemaTopic;
+import io.ottla.controller.decide.SchemasTopic;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -174,7 +174,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
     private static boolean isOfRegistry(RequestContext context, FetchSessionRequest session) {
         return session.epoch() == FetchSessionRequest.FINAL_EPOCH
                 && session.partitions().size() == 1
-                && SchemaTopic.NAME.equals(session.partitions().getFirst().topicName())
+                && SchemasTopic.NAME.equals(session.partitions().getFirst().topicName())
                 && context.access().sees(Operation.CLUSTER_ACTION);
     }
 

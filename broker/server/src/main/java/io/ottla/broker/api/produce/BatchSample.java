@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * unpacking finds only the faults of the producer itself, and a faulty producer usually repeats its fault. So the first
  * requests are checked, then a few, and all of them after a fault.
  */
-final class BatchSample {
-    static final int FIRST_REQUESTS = 32;
+public final class BatchSample {
+    public static final int FIRST_REQUESTS = 32;
 
     /** A prime, so that the sample reaches each partition of a producer that writes to them in turn. */
     static final int INTERVAL_REQUESTS = 251;

@@ -1,13 +1,12 @@
 package io.ottla.broker.api.produce;
 
+import io.ottla.broker.api.produce.RecordValidator.Validation;
 import io.ottla.broker.coordinator.guard.TransactionGuards;
-import io.ottla.broker.data.append.ConditionalAppend;
 import io.ottla.broker.data.partition.AppendReply;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
-import io.ottla.broker.data.partition.RestoredRange;
 import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
@@ -17,7 +16,6 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.dispatch.quota.ClientQuotas;
 import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.shard.Gather;
-import io.ottla.broker.shard.Lazy;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Admission;
@@ -46,7 +44,7 @@ import java.util.stream.Collectors;
  * version 12, the coordinator adds the partition to the transaction. For older versions, it only checks that the
  * transaction includes the partition. This check can be turned off.
  *
- * <p>A topic may have its records checked against the schema registry: see {@link SchemaValidation}.
+ * <p>Ottla's own additions, such as the validation of records, are {@link ProduceHooks}.
  *
  * <p>A client over its quota is answered, and then throttled (KIP-219).
  */
@@ -64,8 +62,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
     private final List<ShardAppends> shards;
     private final ClientQuotas quotas;
     private final CompressionCheck check;
-    private final Lazy<SchemaAppends> schemaAppends;
-    private final SchemaSource schemas;
+    private final ProduceHooks hooks;
     private final Set<Compression> loadedCodecs = ConcurrentHashMap.newKeySet();
     private final BlockHeap blocks = new BlockHeap(Unpacking.REBUILD_FACTOR * TopicSettings.REPACKED_BYTES_MAX);
 
@@ -75,7 +72,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
             TransactionGuards guards,
             ClientQuotas quotas,
             CompressionCheck check,
-            SchemaSource schemas) {
+            ProduceHooks hooks) {
         this.partitions = partitions;
         this.views = views;
         this.shards = partitions.shards().stream()
@@ -84,8 +81,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
                 .toList();
         this.quotas = quotas;
         this.check = check;
-        this.schemaAppends = new Lazy<>(() -> new SchemaAppends(partitions, views));
-        this.schemas = schemas;
+        this.hooks = hooks;
     }
 
     @Override
@@ -111,23 +107,14 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
 
     @Override
     public void handle(RequestContext context, ProduceRequest request, Responder<ProduceResponse> responder) {
-        if (partitions.zones().isPresent()) {
-            partitions.zones().orElseThrow().countProduced(context);
-        }
-        if (request.acks() == ConditionalAppend.ACKS
-                && ConditionalAppend.in(request).isPresent()) {
-            schemaAppends.get().handle(context, request, responder);
-            return;
-        }
-        if (request.acks() == RestoredRange.ACKS) {
-            new RestoreRequest(partitions, views.current(), context, request, responder).handle();
+        if (hooks.intercept(context, request, responder)) {
             return;
         }
         Unpack unpack = check == CompressionCheck.ALL
                 ? Unpack.ALWAYS
                 : BatchSample.of(context.connection()).next();
         long trustedMs = partitions.clock().nowMs(context.receivedAtMs());
-        var call = new ProduceRequestSorter.Call(context, request, views.current(), unpack, trustedMs, schemas);
+        var call = new ProduceRequestSorter.Call(context, request, views.current(), unpack, trustedMs, hooks);
         Optional<ProduceRequestSorter.Sorted> sorted =
                 UnpackForecast.of(context).isQuick(context)
                         ? ProduceRequestSorter.sort(call, UnpackBudget.ofLoop(loadedCodecs), null)
@@ -140,20 +127,20 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         }
     }
 
-    private ProduceRequestSorter.Sorted sortSlowly(ProduceRequestSorter.Call call, SchemaValidation validation) {
+    private ProduceRequestSorter.Sorted sortSlowly(ProduceRequestSorter.Call call, Validation validation) {
         UnpackBudget budget = UnpackBudget.ofSlowThread(loadedCodecs);
         return blocks.withRoomFor(call.request(), () -> ProduceRequestSorter.sort(call, budget, validation))
                 .orElseThrow();
     }
 
-    /** Waits for the schema registry if a record has an unknown schema. The connection's later requests wait too. */
+    /** Waits until the validator has caught up, if it left a batch undecided. The connection's later requests wait too. */
     private void appendWhenDecided(
             ProduceRequestSorter.Call call, ProduceRequestSorter.Sorted sorted, Responder<ProduceResponse> responder) {
         if (sorted.validation() == null || !sorted.validation().hasUndecided()) {
             append(call.context(), call.request(), sorted, responder);
             return;
         }
-        CompletableFuture<SchemaValidation> caughtUp = sorted.validation().catchUp();
+        CompletableFuture<? extends Validation> caughtUp = sorted.validation().catchUp();
         responder.offloadAfter(
                 caughtUp,
                 () -> append(

@@ -1,5 +1,6 @@
 package io.ottla.broker.api.produce;
 
+import io.ottla.broker.api.produce.RecordValidator.Validation;
 import io.ottla.broker.coordinator.guard.ClientProtocol;
 import io.ottla.broker.coordinator.guard.TransactionalBatch;
 import io.ottla.broker.coordinator.transaction.TransactionalProducer;
@@ -55,7 +56,7 @@ final class ProduceRequestSorter {
             List<AppendReply> replies,
             List<IncomingBatch> toAppend,
             List<RetryOrder.Early> early,
-            SchemaValidation validation) {}
+            Validation validation) {}
 
     /**
      * @param unpack says if the request's compressed batches are unpacked
@@ -67,7 +68,7 @@ final class ProduceRequestSorter {
             ClusterView view,
             BatchRules.Unpack unpack,
             long trustedMs,
-            SchemaSource schemas) {
+            ProduceHooks hooks) {
         /** A producer's own timestamps are compared with the later time: the machine may just have woken from sleep. */
         long nowMs(BatchRules rules) {
             return rules.timestamps().type() == TimestampType.LOG_APPEND_TIME
@@ -91,11 +92,11 @@ final class ProduceRequestSorter {
     /**
      * Sorts a request, unless that takes too long for the calling thread.
      *
-     * @param given null for the schemas that the node knows
+     * @param given null to begin a validation when a topic needs one
      * @return empty when the budget is an I/O loop's, and the batches exceed it or their validation is slow
      */
-    static Optional<Sorted> sort(Call call, UnpackBudget budget, SchemaValidation given) {
-        SchemaValidation validation = given;
+    static Optional<Sorted> sort(Call call, UnpackBudget budget, Validation given) {
+        Validation validation = given;
         RequestContext context = call.context();
         ProduceRequest request = call.request();
         ClusterView view = call.view();
@@ -129,12 +130,12 @@ final class ProduceRequestSorter {
                 TopicPartition target = new TopicPartition(known.name(), partition.index());
                 Incoming incoming = new Incoming(call, target, partition);
                 TopicSettings settings = view.settingsOf(known.name());
-                if (settings.schemas().isPresent()) {
-                    if (budget.isQuick()
-                            && !call.schemas().isQuickFor(settings.schemas().get())) {
+                if (call.hooks().validates(settings)) {
+                    RecordValidator validator = call.hooks().validator().orElseThrow();
+                    if (budget.isQuick() && !validator.isQuickFor(settings)) {
                         return Optional.empty();
                     }
-                    validation = validation == null ? SchemaValidation.withKnownSchemas(call.schemas()) : validation;
+                    validation = validation == null ? validator.begin() : validation;
                 }
                 Optional<Admission> admission = decide(incoming, settings, budget, validation);
                 if (admission.isEmpty()) {
@@ -196,7 +197,7 @@ final class ProduceRequestSorter {
 
     /** Checks one batch. Returns empty when that exceeds the budget. */
     private static Optional<Admission> decide(
-            Incoming incoming, TopicSettings topic, UnpackBudget budget, SchemaValidation validation) {
+            Incoming incoming, TopicSettings topic, UnpackBudget budget, Validation validation) {
         BatchRules rules = topic.batches();
         ByteBuffer bytes = bytes(incoming.partition());
         Compression sent = compressionOf(bytes);
@@ -211,7 +212,7 @@ final class ProduceRequestSorter {
         BatchRules allowed = limited ? asked.unpackingAtMost(budget.bytesLeft()) : asked;
         int version = incoming.call().context().apiVersion();
         long nowMs = incoming.call().nowMs(rules);
-        Admission admission = topic.schemas().isEmpty()
+        Admission admission = !incoming.call().hooks().validates(topic)
                 ? BatchAdmission.decide(bytes, version, allowed, nowMs)
                 : validation.decide(
                         incoming.target(),

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * Builds the response to one Produce request. The partitions have the order of the request. Each response needs a new
  * builder, since the builder collects the addresses of leaders.
  */
-final class ProduceResponseBuilder {
+public final class ProduceResponseBuilder {
     private static final int FIRST_VERSION_WITH_LEADER_HINTS = 10;
     private static final int FIRST_VERSION_BY_TOPIC_ID = 13;
 
@@ -28,14 +28,14 @@ final class ProduceResponseBuilder {
     private final String listenerName;
     private final Map<Integer, ProduceResponse.NodeEndpoint> leaders = new TreeMap<>();
 
-    ProduceResponseBuilder(ClusterView view, int version, String listenerName) {
+    public ProduceResponseBuilder(ClusterView view, int version, String listenerName) {
         this.view = view;
         this.version = version;
         this.listenerName = listenerName;
     }
 
     /** @param replies one for each partition of the request, in order */
-    ProduceResponse response(ProduceRequest request, List<AppendReply> replies) {
+    public ProduceResponse response(ProduceRequest request, List<AppendReply> replies) {
         Iterator<AppendReply> reply = replies.iterator();
         List<TopicProduceResponse> topics = new ArrayList<>(request.topicData().size());
         for (ProduceRequest.TopicProduceData topic : request.topicData()) {

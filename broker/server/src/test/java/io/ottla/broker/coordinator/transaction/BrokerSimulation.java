@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.api.produce.ProduceHandler;
+import io.ottla.broker.api.produce.ProduceHooks;
 import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.coordinator.guard.GuardSettings;
 import io.ottla.broker.coordinator.guard.LostMarkers;
@@ -105,7 +106,7 @@ final class BrokerSimulation implements SimulatedProducer.Environment {
                 guards,
                 new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000), StateBudget.unlimited()),
                 CompressionCheck.ALL,
-                Requests.NO_SCHEMAS);
+                ProduceHooks.builtIn(broker.service.partitions(), broker.service.views()));
         if (clusterVersion > 0) {
             broker.apply(new FeatureLevelRecord().name("transaction.version").featureLevel((short) clusterVersion));
         }

@@ -2,7 +2,6 @@ package io.ottla.broker.observe.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.api.telemetry.TelemetryHandlers;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.shard.Shards;

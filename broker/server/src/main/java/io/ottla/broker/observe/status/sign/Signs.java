@@ -6,7 +6,6 @@ import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.data.repair.ReplicaStatus;
 import io.ottla.broker.data.share.HoldUp;
 import io.ottla.broker.net.Crowd;
-import io.ottla.broker.tier.TierSnapshot;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.SharedDefaults;
 import io.ottla.storage.TopicPartition;
@@ -101,23 +100,6 @@ public final class Signs {
             case PLACES -> Sign.Type.CONNECTIONS_FULL;
         };
         return Sign.ofBroker(type, crowd.connections(), crowd.ofAddress() + " " + crowd.address());
-    }
-
-    public static List<Sign> ofTier(TierSnapshot tier) {
-        List<Sign> signs = new ArrayList<>();
-        tier.trouble().ifPresent(reason -> signs.add(Sign.ofBroker(Sign.Type.STORE_FAILS, 1, reason)));
-        for (TierSnapshot.Led led : tier.partitions()) {
-            var name = new TopicPartition(led.name().topic(), led.name().partition());
-            if (led.hasGap()) {
-                signs.add(Sign.ofPartition(Sign.Type.TIER_GAP, name));
-            } else if (led.trouble().isPresent() && tier.trouble().isEmpty()) {
-                signs.add(Sign.ofPartition(Sign.Type.TIER_FAILS, name));
-            }
-            if (led.backlog().oldestAgeMs() > UPLOAD_WAIT_MAX.toMillis()) {
-                signs.add(Sign.ofPartition(Sign.Type.UPLOAD_WAITS, name));
-            }
-        }
-        return signs;
     }
 
     public static List<Sign> ofDefaults(SharedDefaults defaults) {

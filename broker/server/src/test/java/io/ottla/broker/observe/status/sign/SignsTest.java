@@ -2,11 +2,8 @@ package io.ottla.broker.observe.status.sign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.tier.TierSnapshot;
 import io.ottla.storage.TopicPartition;
-import io.ottla.storage.remote.RemotePartition;
 import io.ottla.wire.io.RawTaggedField;
-import io.ottla.wire.io.Uuid;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -53,20 +50,6 @@ class SignsTest {
                 .toList();
 
         assertThat(Sign.shown(all, ADMIN)).map(Sign::detail).containsExactly("of 2");
-    }
-
-    @Test
-    void onlyAViewerOfTheClusterLearnsWhyTheStoreFails() {
-        var backlog = new TierSnapshot.Backlog(1, 1, 1_000_000);
-        var led = new TierSnapshot.Led(
-                new RemotePartition("t", Uuid.ZERO, 0), 0, 9, 0, 0, 0, backlog, true, Optional.empty());
-        List<Sign> all = Signs.ofTier(new TierSnapshot(Optional.of("no bucket logs"), 0, 0, 0, 0, List.of(led)));
-
-        assertThat(Sign.shown(all, ADMIN))
-                .map(sign -> sign.type() + " " + sign.detail())
-                .containsExactly("STORE_FAILS no bucket logs", "TIER_GAP ", "UPLOAD_WAITS ");
-        assertThat(Sign.shown(all, new Viewer(false, topic -> false, any -> true, any -> true)))
-                .containsExactly(Sign.ofBroker(Sign.Type.STORE_FAILS, 1, ""));
     }
 
     @ParameterizedTest

@@ -1,4 +1,4 @@
-package io.ottla.broker.security.plugin;
+package io.ottla.broker.plugins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -7,4 +7,4 @@
  *                   BuiltPrincipals                      PluginRights
  * </pre>
  */
-package io.ottla.broker.security.plugin;
+package io.ottla.broker.plugins;

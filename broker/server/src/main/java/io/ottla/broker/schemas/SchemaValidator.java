@@ -1,14 +1,14 @@
-package io.ottla.broker.api.produce;
+package io.ottla.broker.schemas;
 
-import io.ottla.broker.data.partition.SchemaRules;
+import io.ottla.broker.api.produce.RecordValidator;
+import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
-import io.ottla.broker.schemas.Schemas;
 import java.util.function.Supplier;
 
-/** Gives Produce the schema registry, and counts the refusals of the validation. Any thread may use it. */
-public final class SchemaSource {
+/** Lets Produce check records against the schema registry, and counts the refusals. Any thread may use it. */
+public final class SchemaValidator implements RecordValidator {
     private static final String REFUSALS = "schema_refusals_total";
 
     private final Supplier<? extends Schemas> lazy;
@@ -18,15 +18,25 @@ public final class SchemaSource {
     private volatile Schemas schemas;
 
     /** @param lazy makes the registry at its first call, which is slow */
-    public SchemaSource(Supplier<? extends Schemas> lazy, Metrics metrics) {
+    public SchemaValidator(Supplier<? extends Schemas> lazy, Metrics metrics) {
         this.lazy = lazy;
         this.invalid = metrics.counter(MetricName.of(REFUSALS, "reason", "invalid"));
         this.undecided = metrics.counter(MetricName.of(REFUSALS, "reason", "undecided"));
     }
 
-    /** Tells if an I/O loop may check records by these rules itself. */
-    boolean isQuickFor(SchemaRules rules) {
-        return schemas != null && !rules.decodes();
+    @Override
+    public boolean appliesTo(TopicSettings topic) {
+        return topic.schemas().isPresent();
+    }
+
+    @Override
+    public boolean isQuickFor(TopicSettings topic) {
+        return schemas != null && !topic.schemas().orElseThrow().decodes();
+    }
+
+    @Override
+    public Validation begin() {
+        return SchemaValidation.withKnownSchemas(this);
     }
 
     Schemas schemas() {

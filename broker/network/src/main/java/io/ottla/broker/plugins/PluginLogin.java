@@ -1,7 +1,13 @@
-package io.ottla.broker.security.sasl;
+package io.ottla.broker.plugins;
 
 import io.ottla.broker.security.jaas.Credentials;
+import io.ottla.broker.security.sasl.ClientLogin;
+import io.ottla.broker.security.sasl.LoginClasses;
+import io.ottla.broker.security.sasl.PasswordLogin;
+import io.ottla.broker.security.sasl.SaslClient;
 import io.ottla.broker.security.sasl.SaslClient.LoginException;
+import io.ottla.broker.security.sasl.SaslMechanism;
+import io.ottla.broker.security.sasl.TokenLogin;
 import io.ottla.plugin.Bridge;
 import io.ottla.plugin.PluginException;
 import io.ottla.plugin.PluginLoader;
@@ -14,7 +20,7 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /** This node's logins at other nodes, with a token or password that a plug-in gives before each connection. */
-final class PluginLogin implements ClientLogin {
+public final class PluginLogin implements ClientLogin {
     private final LoginClasses classes;
     private final SaslMechanism mechanism;
     private final PluginThreads threads;
@@ -25,19 +31,10 @@ final class PluginLogin implements ClientLogin {
     /** Begins a login with the newest credentials; null before the first ones. */
     private volatile Function<RandomGenerator, SaslClient> clients;
 
-    private PluginLogin(LoginClasses classes, SaslMechanism mechanism, List<String> namingKeys) {
+    public PluginLogin(LoginClasses classes, SaslMechanism mechanism, List<String> namingKeys) {
         this.classes = classes;
         this.mechanism = mechanism;
         this.threads = PluginThreads.of(classes.given(), namingKeys);
-    }
-
-    static ClientLogin of(LoginClasses classes, SaslMechanism mechanism) {
-        return new PluginLogin(classes, mechanism, classes.of(mechanism));
-    }
-
-    /** A login without a plug-in, by the classes that Kafka's clients would use. */
-    static ClientLogin byKafkasClasses(LoginClasses classes, SaslMechanism mechanism, String mechanismKey) {
-        return new PluginLogin(classes, mechanism, List.of(mechanismKey));
     }
 
     @Override
@@ -57,7 +54,7 @@ final class PluginLogin implements ClientLogin {
     private Function<RandomGenerator, SaslClient> credentials() throws Exception {
         if (mechanism == SaslMechanism.OAUTHBEARER) {
             byte[] message = login().tokenMessage();
-            return random -> new TokenLogin.Client(message);
+            return random -> TokenLogin.clientSending(message);
         }
         PasswordAuthentication own = login().password();
         return new PasswordLogin(mechanism, new Credentials(own.getUserName(), new String(own.getPassword())))::client;

@@ -1,5 +1,6 @@
-package io.ottla.broker.api.produce;
+package io.ottla.broker.schemas;
 
+import io.ottla.broker.api.produce.RecordValidator;
 import io.ottla.broker.data.partition.SchemaRules;
 import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.controller.configdef.OttlaConfigKeys;
@@ -25,7 +26,7 @@ import java.util.function.Function;
  * may just have registered the schema. The request is then checked again, against an image that has caught up. If there
  * is none, undecided batches keep their retriable error.
  */
-final class SchemaValidation {
+final class SchemaValidation implements RecordValidator.Validation {
     /** All clients retry after this error, and know that the batch was not appended. */
     static final ErrorCode UNDECIDED = ErrorCode.NOT_ENOUGH_REPLICAS;
 
@@ -35,34 +36,31 @@ final class SchemaValidation {
     private static final byte[] KEY_HEADER = Framed.KEY_HEADER.getBytes(StandardCharsets.UTF_8);
     private static final byte[] VALUE_HEADER = Framed.VALUE_HEADER.getBytes(StandardCharsets.UTF_8);
 
-    private final SchemaSource source;
+    private final SchemaValidator source;
     private final Registry registry;
     private final boolean hasCaughtUp;
     private int undecidedBatches;
     private int invalidBatches;
     private int faults;
 
-    private SchemaValidation(SchemaSource source, Registry registry, boolean hasCaughtUp) {
+    private SchemaValidation(SchemaValidator source, Registry registry, boolean hasCaughtUp) {
         this.source = source;
         this.registry = registry;
         this.hasCaughtUp = hasCaughtUp;
     }
 
-    static SchemaValidation withKnownSchemas(SchemaSource source) {
+    static SchemaValidation withKnownSchemas(SchemaValidator source) {
         return new SchemaValidation(source, source.schemas().known(), false);
     }
 
     /** Completes with a fresh validation, whose image has all schemas that were registered before the call. */
-    CompletableFuture<SchemaValidation> catchUp() {
+    @Override
+    public CompletableFuture<SchemaValidation> catchUp() {
         return source.schemas().catchUp().thenApply(latest -> new SchemaValidation(source, latest, true));
     }
 
-    /**
-     * Decides on a batch for a topic with validation.
-     *
-     * @param admit runs all checks of the batch, with the given one
-     */
-    Admission decide(TopicPartition target, TopicSettings topic, Function<RecordCheck, Admission> admit) {
+    @Override
+    public Admission decide(TopicPartition target, TopicSettings topic, Function<RecordCheck, Admission> admit) {
         BatchCheck check = new BatchCheck(target.topic(), topic);
         Admission admission = admit.apply(check);
         if (check.isUndecided) {
@@ -83,12 +81,14 @@ final class SchemaValidation {
         return admission;
     }
 
-    boolean hasUndecided() {
+    @Override
+    public boolean hasUndecided() {
         return undecidedBatches > 0;
     }
 
-    /** Makes the verdicts final: counts the refusals. */
-    void conclude() {
+    /** Counts the refusals. */
+    @Override
+    public void conclude() {
         if (invalidBatches > 0 || hasUndecided()) {
             source.invalid().add(invalidBatches);
             source.undecided().add(undecidedBatches);

@@ -1,10 +1,8 @@
-package io.ottla.broker.api.telemetry;
+package io.ottla.broker.observe.telemetry;
 
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.net.ClientSoftware;
-import io.ottla.broker.observe.telemetry.ClientIdentity;
-import io.ottla.broker.observe.telemetry.ClientTelemetry;
 import io.ottla.wire.io.Uuid;
 import java.util.List;
 import java.util.random.RandomGenerator;

@@ -1,7 +1,10 @@
-package io.ottla.broker.security.sasl;
+package io.ottla.broker.plugins;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ottla.broker.security.sasl.HostedMechanism;
+import io.ottla.broker.security.sasl.SaslMechanism;
+import io.ottla.broker.security.sasl.SaslServer;
 import io.ottla.broker.text.LogText;
 import io.ottla.plugin.Bridge;
 import io.ottla.plugin.PluginException;
@@ -10,7 +13,7 @@ import java.util.Objects;
 import javax.security.sasl.SaslException;
 
 /** A mechanism of one listener whose logins a plug-in checks. */
-public final class PluginMechanism {
+public final class PluginMechanism implements HostedMechanism {
     /** The property by which Kafka's servers tell the time at which a token expires. */
     private static final String EXPIRY = "CREDENTIAL.LIFETIME.MS";
 
@@ -25,7 +28,8 @@ public final class PluginMechanism {
         this.threads = threads;
     }
 
-    SaslServer begin() {
+    @Override
+    public SaslServer begin() {
         return new Server();
     }
 

@@ -1,10 +1,9 @@
-package io.ottla.broker.api.telemetry;
+package io.ottla.broker.observe.telemetry;
 
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
-import io.ottla.broker.observe.telemetry.ClientTelemetry;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;

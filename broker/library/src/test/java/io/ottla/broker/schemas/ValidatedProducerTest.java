@@ -1,6 +1,6 @@
-package io.ottla.broker.api.produce;
+package io.ottla.broker.schemas;
 
-import static io.ottla.broker.api.produce.ScriptedSchemas.framed;
+import static io.ottla.broker.schemas.ScriptedSchemas.framed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,4 +1,4 @@
-package io.ottla.broker.security.plugin;
+package io.ottla.broker.plugins;
 
 import io.ottla.broker.dispatch.UndecidedException;
 import io.ottla.broker.net.Attachments;

@@ -1,10 +1,11 @@
-package io.ottla.broker.api.produce;
+package io.ottla.broker.schemas;
 
-import static io.ottla.broker.api.produce.ScriptedSchemas.framed;
+import static io.ottla.broker.schemas.ScriptedSchemas.framed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
+import io.ottla.broker.api.produce.BatchSample;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.CompressionCheck;
@@ -19,6 +20,7 @@ import io.ottla.wire.message.ProduceResponse.PartitionProduceResponse;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,8 +35,8 @@ class SchemaValidationTest {
 
     private final SimulatedBroker broker = SimulatedBroker.start(1);
     private final ScriptedSchemas schemas = new ScriptedSchemas();
-    private final SchemaSource source = new SchemaSource(() -> schemas, new MetricsRegistry());
-    private final Requests requests = new Requests(broker, CompressionCheck.SAMPLE, source);
+    private final SchemaValidator source = new SchemaValidator(() -> schemas, new MetricsRegistry());
+    private final Requests requests = new Requests(broker, CompressionCheck.SAMPLE, Optional.of(source));
     private UUID guid;
 
     @BeforeEach

@@ -1,5 +1,6 @@
-package io.ottla.broker.api.produce;
+package io.ottla.broker.schemas;
 
+import io.ottla.broker.api.produce.ProduceResponseBuilder;
 import io.ottla.broker.data.append.AppendTurns;
 import io.ottla.broker.data.append.ConditionalAppend;
 import io.ottla.broker.data.partition.AppendReply;
@@ -30,7 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The leader's side of a {@link ConditionalAppend}. Only brokers may ask for one, and only for the registry's topic. */
-final class SchemaAppends {
+public final class SchemaAppends {
     private static final TopicPartition PARTITION = new TopicPartition(SchemaTopic.NAME, 0);
     private static final short ACKS_ALL = -1;
 
@@ -38,12 +39,12 @@ final class SchemaAppends {
     private final ClusterViews views;
     private final AppendTurns turns = new AppendTurns();
 
-    SchemaAppends(Partitions partitions, ClusterViews views) {
+    public SchemaAppends(Partitions partitions, ClusterViews views) {
         this.table = partitions.tableOf(PARTITION);
         this.views = views;
     }
 
-    void handle(RequestContext context, ProduceRequest request, Responder<ProduceResponse> responder) {
+    public void handle(RequestContext context, ProduceRequest request, Responder<ProduceResponse> responder) {
         var response = new ProduceResponseBuilder(
                 views.current(), context.apiVersion(), context.connection().listenerName());
         Consumer<AppendReply> reply = new Reply(responder, one -> response.response(request, List.of(one)));

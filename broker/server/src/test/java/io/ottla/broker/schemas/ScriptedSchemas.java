@@ -1,6 +1,5 @@
-package io.ottla.broker.api.produce;
+package io.ottla.broker.schemas;
 
-import io.ottla.broker.schemas.Schemas;
 import io.ottla.schemas.fake.WordsFormat;
 import io.ottla.schemas.image.Change;
 import io.ottla.schemas.image.Registry;

@@ -1,11 +1,9 @@
-package io.ottla.broker.api.discovery;
+package io.ottla.broker.observe.traffic;
 
+import io.ottla.broker.api.discovery.OwnQuestion;
 import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.net.session.Principal;
-import io.ottla.broker.observe.traffic.TrafficAccounts;
-import io.ottla.broker.observe.traffic.TrafficField;
-import io.ottla.broker.observe.traffic.TrafficSight;
 import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import java.util.List;
