@@ -118,21 +118,22 @@ public final class OffsetRemoval {
      */
     public List<GroupEvent> ofTopics(String groupId, Map<String, Uuid> topics) {
         SortedSet<TopicPartition> removed = new TreeSet<>();
-        // A new topic may have the name of a deleted one. The offsets of both topics then have the same record key, so
-        // a
-        // tombstone for an old offset would also remove the new one.
+        // A new topic may have the name of a deleted one. The offsets of both topics then have the same record key,
+        // so a tombstone for an old offset would also remove the new one.
         Set<TopicPartition> kept = new HashSet<>();
-        // Looks at these topics only, because a group may have very many offsets.
-        topics.forEach((name, deleted) -> offsets.forEach(
-                groupId,
-                name,
-                (topic, partition, offset) ->
-                        (isOf(offset, deleted) ? removed : kept).add(new TopicPartition(topic, partition))));
-        offsets.forEachPending(groupId, (topic, partition, offset) -> {
+        OffsetBook.Visitor sort = (topic, partition, offset) -> {
             Uuid deleted = topics.get(topic);
             boolean goes = deleted != null && isOf(offset, deleted);
             (goes ? removed : kept).add(new TopicPartition(topic, partition));
-        });
+        };
+        // Visits the smaller set: a group may read very many topics, and one request may delete very many.
+        Set<String> read = offsets.topicsOf(groupId);
+        for (String name : read.size() < topics.size() ? read : topics.keySet()) {
+            if (topics.get(name) != null) {
+                offsets.forEach(groupId, name, sort);
+            }
+        }
+        offsets.forEachPending(groupId, sort);
         removed.removeAll(kept);
         return tombstones(groupId, removed);
     }
