@@ -10,10 +10,10 @@ import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.provision.plan.AclWords;
-import io.ottla.broker.transfer.stock.Exposure;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.AclBook;
 import io.ottla.controller.access.Hosts;
+import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.image.ClientQuotaKey;
 import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
@@ -22,6 +22,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -33,10 +34,7 @@ record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
             EnumSet.of(ErrorCode.INVALID_REQUEST, ErrorCode.UNSUPPORTED_VERSION);
 
     void run(SavedAccess saved) throws IOException, InterruptedException {
-        List<Acl> acls = saved.acls().orElse(List.of()).stream()
-                .flatMap(this::chosen)
-                .distinct()
-                .toList();
+        List<Acl> acls = chosenAmong(saved.acls().orElse(List.of()));
         List<Quotas.Change> quotas = saved.quotas().orElse(List.of());
         if ((wish.has(Wish.Option.ACLS) && saved.acls().isEmpty())
                 || (wish.has(Wish.Option.QUOTAS) && saved.quotas().isEmpty())) {
@@ -118,21 +116,48 @@ record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
         }
     }
 
-    /** A named topic gets each ACL that held for it, for its own name alone. Other topics keep their rights. */
-    private Stream<Acl> chosen(Acl acl) {
+    /**
+     * A named topic gets each ACL that held for it, for its own name alone. Other topics keep their rights. Without
+     * {@code --acls}, the ACLs are only counted, so the saved ones stand for their copies.
+     */
+    private List<Acl> chosenAmong(List<Acl> saved) {
         if (wish.topics().isEmpty()) {
-            return Stream.of(acl);
+            return saved.stream().distinct().toList();
         }
-        return wish.topics().keySet().stream()
-                .filter(name -> Exposure.holdsFor(acl, wish.topics().get(name)))
-                .map(name -> new Acl(
-                        acl.resourceType(),
-                        name,
-                        Acl.LITERAL,
-                        acl.principal(),
-                        acl.host(),
-                        acl.operation(),
-                        acl.permissionType()));
+        NavigableMap<String, List<String>> newNames = new TreeMap<>();
+        wish.topics()
+                .forEach((name, savedName) -> newNames.computeIfAbsent(savedName, _ -> new ArrayList<>())
+                        .add(name));
+        Stream<Acl> chosen = wish.has(Wish.Option.ACLS)
+                ? saved.stream()
+                        .flatMap(acl -> matchedBy(acl, newNames).values().stream()
+                                .flatMap(List::stream)
+                                .map(name -> forTopic(acl, name)))
+                : saved.stream().filter(acl -> !matchedBy(acl, newNames).isEmpty());
+        return chosen.distinct().toList();
+    }
+
+    /** Returns a view of the topics that an ACL is about. */
+    private static <V> Map<String, V> matchedBy(Acl acl, NavigableMap<String, V> topics) {
+        String name = acl.resourceName();
+        if (acl.resourceType() != ResourceKind.TOPIC.code()) {
+            return Map.of();
+        }
+        if (acl.patternType() == Acl.PREFIXED) {
+            return topics.subMap(name, name + Character.MAX_VALUE);
+        }
+        return name.equals(Acl.WILDCARD) ? topics : topics.subMap(name, true, name, true);
+    }
+
+    private static Acl forTopic(Acl acl, String name) {
+        return new Acl(
+                acl.resourceType(),
+                name,
+                Acl.LITERAL,
+                acl.principal(),
+                acl.host(),
+                acl.operation(),
+                acl.permissionType());
     }
 
     private void add(List<Quotas.Change> quotas, boolean validateOnly) throws IOException {

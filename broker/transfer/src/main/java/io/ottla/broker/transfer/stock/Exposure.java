@@ -1,26 +1,53 @@
 package io.ottla.broker.transfer.stock;
 
+import io.ottla.broker.transfer.stock.TopicReaders.Client;
+import io.ottla.broker.transfer.stock.TopicReaders.Rules;
 import io.ottla.controller.access.Acl;
-import io.ottla.controller.access.Operation;
-import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.image.LetterTopics;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
  * Finds the copies that more users could read than their originals, since the ACLs stay behind. A grant that only the
- * target has is its operator's choice, and does not count. Pure.
- *
- * @param there the ACLs of the original's cluster
- * @param here the ACLs of the copy's cluster
- * @param allowsWithoutAcl the {@code allow.everyone.if.no.acl.found} of the copy's cluster
- * @param bringsAcls tells if the ACLs of an original come along for a copy, by their names
+ * target has is its operator's choice, and does not count. For one thread.
  */
-public record Exposure(
-        List<Acl> there, List<Acl> here, boolean allowsWithoutAcl, BiPredicate<String, String> bringsAcls) {
-    private static final String EVERYBODY = "User:*";
+public final class Exposure {
+    private final boolean hasAclsThere;
+    private final TopicReaders there;
+    private final TopicReaders here;
+    private final boolean allowsWithoutAcl;
+    private final BiPredicate<String, String> bringsAcls;
+
+    /** Many topics share their prefixes, so the denials of these patterns are compared only once. */
+    private final Map<Comparison, List<Client>> lostDenials = new HashMap<>();
+
+    /** One pattern of an original, and the shared patterns with denials that its copy has. */
+    private record Comparison(Rules former, List<Rules> present) {
+        List<Client> lostDenials() {
+            return former.denied.stream()
+                    .filter(client -> present.stream().noneMatch(rules -> client.isAmong(rules.denied)))
+                    .toList();
+        }
+    }
+
+    /**
+     * @param there the ACLs of the original's cluster
+     * @param here the ACLs of the copy's cluster
+     * @param allowsWithoutAcl the {@code allow.everyone.if.no.acl.found} of the copy's cluster
+     * @param bringsAcls tells if the ACLs of an original come along for a copy, by their names
+     */
+    public Exposure(List<Acl> there, List<Acl> here, boolean allowsWithoutAcl, BiPredicate<String, String> bringsAcls) {
+        this.hasAclsThere = !there.isEmpty();
+        this.there = new TopicReaders(there);
+        this.here = new TopicReaders(here);
+        this.allowsWithoutAcl = allowsWithoutAcl;
+        this.bringsAcls = bringsAcls;
+    }
 
     /** Returns a sentence on the readers that the topic {@code copy} would gain; empty if it gains none. */
     public Optional<String> of(String original, String copy) {
@@ -31,7 +58,7 @@ public record Exposure(
 
     /** The ACLs of a source also guard its {@link LetterTopics}, but only while their name tells that source. */
     private Optional<String> ofLetters(String original, String copy) {
-        if (there.isEmpty() || !LetterTopics.includes(original)) {
+        if (!hasAclsThere || !LetterTopics.includes(original)) {
             return Optional.empty();
         }
         if (!LetterTopics.includes(copy)) {
@@ -49,46 +76,35 @@ public record Exposure(
     }
 
     private Optional<String> withoutAcls(String original, String copy) {
-        List<Acl> former = there.stream().filter(acl -> holdsFor(acl, original)).toList();
+        List<Rules> former = there.all(original);
         if (former.isEmpty()) {
             return Optional.empty();
         }
-        List<Acl> present = here.stream().filter(acl -> holdsFor(acl, copy)).toList();
-        List<Acl> denials = onReading(former, Acl.DENY);
+        List<Rules> present = here.all(copy);
         if (present.isEmpty()) {
-            boolean wasOpen = denials.isEmpty()
-                    && onReading(former, Acl.ALLOW).stream().anyMatch(acl -> covers(acl, EVERYBODY, Acl.WILDCARD));
+            boolean wasOpen = former.stream().allMatch(rules -> rules.denied.isEmpty())
+                    && former.stream().anyMatch(rules -> rules.allowed.contains(Client.ANY));
             return allowsWithoutAcl && !wasOpen
                     ? Optional.of(copy + " would be open to all users here, since the ACLs of its original stay behind")
                     : Optional.empty();
         }
-        List<Acl> kept = onReading(present, Acl.DENY);
-        return denials.stream()
-                .filter(any -> !onReading(present, Acl.ALLOW).isEmpty())
-                .filter(denial -> kept.stream().noneMatch(acl -> covers(acl, denial.principal(), denial.host())))
-                .findFirst()
-                .map(denial -> denial.principal() + " may be able to read " + copy
+        if (present.stream().allMatch(rules -> rules.allowed.isEmpty())) {
+            return Optional.empty();
+        }
+        return firstLostDenial(former, copy)
+                .map(client -> client.principal() + " may be able to read " + copy
                         + " here, since the ACL that denies this for its original stays behind");
     }
 
-    /** True if an ACL is about this topic. */
-    public static boolean holdsFor(Acl acl, String topic) {
-        String name = acl.resourceName();
-        return acl.resourceType() == ResourceKind.TOPIC.code()
-                && (acl.patternType() == Acl.PREFIXED
-                        ? topic.startsWith(name)
-                        : name.equals(topic) || name.equals(Acl.WILDCARD));
-    }
-
-    private static List<Acl> onReading(List<Acl> acls, byte permission) {
-        return acls.stream()
-                .filter(acl -> acl.permissionType() == permission
-                        && (acl.operation() == Operation.READ.code() || acl.operation() == Operation.ALL.code()))
+    private Optional<Client> firstLostDenial(List<Rules> former, String copy) {
+        List<Rules> shared = here.shared(copy).stream()
+                .filter(rules -> !rules.denied.isEmpty())
                 .toList();
-    }
-
-    private static boolean covers(Acl acl, String principal, String host) {
-        return (acl.principal().equals(principal) || acl.principal().equals(EVERYBODY))
-                && (acl.host().equals(host) || acl.host().equals(Acl.WILDCARD));
+        Set<Client> deniedByName = here.own(copy).map(rules -> rules.denied).orElse(Set.of());
+        return former.stream()
+                .map(rules -> lostDenials.computeIfAbsent(new Comparison(rules, shared), Comparison::lostDenials))
+                .flatMap(List::stream)
+                .filter(client -> !client.isAmong(deniedByName))
+                .findFirst();
     }
 }
