@@ -7,7 +7,8 @@
  *                              upkeep: lists, validates, repacks and prunes
  * </pre>
  *
- * <p>{@code format} has the stored values, and {@code job} the time, the retries and the report of a command. A command
- * keeps a few numbers for each partition in memory, and two packs. The indexes are read one by one.
+ * <p>{@code format} has the stored values, and {@code job} the time, the retries and the report of a command. The restore
+ * lies in {@code cli.restore}. A command keeps a few numbers for each partition in memory, and two packs. The indexes are
+ * read one by one.
  */
 package io.ottla.broker.backup;

@@ -1,8 +1,8 @@
 package io.ottla.broker.cli;
 
-import io.ottla.broker.backup.restore.Wish;
 import io.ottla.broker.backup.save.Backup;
 import io.ottla.broker.backup.save.Selection;
+import io.ottla.broker.cli.restore.point.Wish;
 import io.ottla.broker.config.BackupPlace;
 import io.ottla.broker.text.Times;
 import io.ottla.controller.configdef.BoundedPattern;

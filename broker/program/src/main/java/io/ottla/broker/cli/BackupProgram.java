@@ -3,7 +3,6 @@ package io.ottla.broker.cli;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Limits;
-import io.ottla.broker.backup.restore.Restore;
 import io.ottla.broker.backup.save.Backup;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.upkeep.Listing;
@@ -11,6 +10,7 @@ import io.ottla.broker.backup.upkeep.RemovedPoints;
 import io.ottla.broker.backup.upkeep.Validation;
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.mirror.ReportedDelays;
+import io.ottla.broker.cli.restore.point.BackupRestore;
 import io.ottla.broker.config.BackupPlace;
 import io.ottla.broker.node.machine.ObjectStores;
 import io.ottla.broker.peer.client.ClientClock;
@@ -157,7 +157,9 @@ final class BackupProgram extends ClientCommand {
 
     private static JsonObject restore(BackupStore store, Arguments parsed) throws IOException, InterruptedException {
         try (CommandClient brokers = connect(parsed)) {
-            return new Restore(brokers, store, BackupOptions.wish(parsed)).run().toJson();
+            return new BackupRestore(brokers, store, BackupOptions.wish(parsed))
+                    .run()
+                    .toJson();
         }
     }
 

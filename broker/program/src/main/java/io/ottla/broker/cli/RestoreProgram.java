@@ -1,8 +1,7 @@
 package io.ottla.broker.cli;
 
 import io.ottla.broker.backup.store.BackupStore;
-import io.ottla.broker.cli.restore.Restore;
-import io.ottla.broker.cli.restore.Target;
+import io.ottla.broker.cli.restore.tier.RemoteRestore;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.node.machine.ObjectStores;
 import io.ottla.broker.peer.client.ClientClock;
@@ -88,9 +87,9 @@ final class RestoreProgram extends ClientCommand {
                 return List.of(
                         "this store has a backup, and no tiered topics; run 'ottla backup restore' with it as --path");
             }
-            Restore restore = new Restore(bucket, new Target(connections, ClientClock.REAL), random, this::say);
+            RemoteRestore restore = new RemoteRestore(bucket, connections, ClientClock.REAL, random, this::say);
             try {
-                return restore.run(new Restore.Order(
+                return restore.run(new RemoteRestore.Order(
                         topics, parsed.has(TAKE_OVER), parsed.has(CopyOptions.DRY_RUN), CopyOptions.accepted(parsed)));
             } finally {
                 restored.addAll(restore.restoredTopics());

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Limits;
-import io.ottla.broker.backup.restore.Restore;
 import io.ottla.broker.backup.save.Backup;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.upkeep.RemovedPoints;
@@ -12,6 +11,7 @@ import io.ottla.broker.backup.upkeep.Validation;
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.cli.mirror.ReportedDelays;
+import io.ottla.broker.cli.restore.point.BackupRestore;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerCalls;
@@ -84,7 +84,7 @@ final class PastRuns implements ClientClock {
 
     CommandRun restore(String... options) throws InterruptedException {
         return run((brokers, objects) ->
-                new Restore(brokers, objects, BackupOptions.wish(parse(BackupOptions.restore(), options))).run());
+                new BackupRestore(brokers, objects, BackupOptions.wish(parse(BackupOptions.restore(), options))).run());
     }
 
     CommandRun validate() throws InterruptedException {

@@ -8,8 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.broker.api.topic.RestoreField;
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.connect.Connector;
-import io.ottla.broker.cli.restore.Restore;
-import io.ottla.broker.cli.restore.Target;
+import io.ottla.broker.cli.restore.tier.RemoteRestore;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.peer.PeerAddress;
@@ -308,12 +307,13 @@ class RestoreTest {
 
         try (var client = new CommandClient(new Connector(ClientSecurity.NONE), List.of(address))) {
             for (boolean isDryRun : List.of(true, false)) {
-                var restore = new Restore(
+                var restore = new RemoteRestore(
                         new Bucket(store, fresh.bucket.keys()),
-                        new Target(client, ClientClock.REAL),
+                        client,
+                        ClientClock.REAL,
                         new SplittableRandom(1),
                         line -> {});
-                assertThat(restore.run(new Restore.Order(List.of("orders"), false, isDryRun, Set.of()))
+                assertThat(restore.run(new RemoteRestore.Order(List.of("orders"), false, isDryRun, Set.of()))
                                 .toString())
                         .contains("lacks the offsets 1 to 1", key + " is archived");
             }

@@ -30,6 +30,7 @@ public final class Job {
     private final Consumer<String> out;
     private final Set<String> problems = new LinkedHashSet<>();
     private Optional<Gauge> gauge = Optional.empty();
+    private Consumer<String> problemListener = _ -> {};
     private long progressMs;
 
     /** @param background reads or writes one pack while the command talks to the brokers */
@@ -79,7 +80,14 @@ public final class Job {
 
     /** Notes a failure after which the command goes on, and ends with an error. */
     public void problem(String text) {
-        problems.add(text);
+        if (problems.add(text)) {
+            problemListener.accept(text);
+        }
+    }
+
+    /** Passes each problem on as soon as it is noted. */
+    public void onProblem(Consumer<String> listener) {
+        problemListener = listener;
     }
 
     public List<String> problems() {

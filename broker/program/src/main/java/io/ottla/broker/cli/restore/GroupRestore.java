@@ -1,82 +1,79 @@
 package io.ottla.broker.cli.restore;
 
+import io.ottla.broker.backup.job.Job;
+import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.transfer.TargetWriter;
-import io.ottla.storage.TopicPartition;
-import io.ottla.storage.remote.RemotePartition;
-import io.ottla.storage.remote.SavedOffset;
+import io.ottla.controller.image.ConfigResource;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/** Gives groups their saved offsets, in the partitions in which they have none. */
+/**
+ * Gives groups their saved offsets, and the settings that they lack.
+ *
+ * <p>In an open topic, a group keeps any offset that it has. In a closed topic, the saved offset replaces any other:
+ * that may be left from the deleted topic, and would skip records.
+ */
 final class GroupRestore {
+    private final BrokerCalls brokers;
+    private final Job job;
+    private final Listener listener;
+    private final Set<String> openTopics;
 
-    private final Target target;
-    private final Report report;
-
-    /** Most groups of a partition were saved in the same epoch. */
-    private final Map<Epoch, Long> endOffsets = new HashMap<>();
-
-    private record Epoch(RemotePartition partition, int leaderEpoch) {}
-
-    GroupRestore(Target target, Report report) {
-        this.target = target;
-        this.report = report;
+    GroupRestore(BrokerCalls brokers, Job job, Listener listener, List<Target> topics) {
+        this.brokers = brokers;
+        this.job = job;
+        this.listener = listener;
+        this.openTopics =
+                topics.stream().filter(Target::isOpen).map(Target::name).collect(Collectors.toSet());
     }
 
-    static GroupOffsets.Offset offsetOf(SavedOffset saved) {
-        RemotePartition place = saved.partition();
-        var name = new TopicPartition(place.topic(), place.partition());
-        return new GroupOffsets.Offset(name, place.topicId(), saved.nextOffset(), saved.metadata());
-    }
-
-    void restore(Map<SavedOffset.Group, List<SavedOffset>> byGroup) throws IOException, InterruptedException {
-        if (byGroup.isEmpty()) {
-            report.say("The bucket has no offsets of groups for these topics.");
-        }
-        for (var group : byGroup.entrySet()) {
-            report.attempt("the group " + group.getKey().id(), () -> restoreGroup(group.getKey(), group.getValue()));
-        }
-    }
-
-    private void restoreGroup(SavedOffset.Group group, List<SavedOffset> saved)
-            throws IOException, InterruptedException {
-        List<GroupOffsets.Offset> offsets = new ArrayList<>();
-        Map<TopicPartition, String> notes = new HashMap<>();
-        for (SavedOffset each : saved) {
-            RemotePartition place = each.partition();
-            long next = Math.min(each.nextOffset(), endOf(new Epoch(place, each.leaderEpoch())));
-            offsets.add(offsetOf(each).at(next));
-            if (next < each.nextOffset()) {
-                notes.put(
-                        offsets.getLast().partition(),
-                        "  In " + place + ", it was at offset " + each.nextOffset()
-                                + ", among lost records. It goes on at " + next + ".");
+    /** Returns the names of the topics in which some group has not got its offsets. */
+    Set<String> run(List<Source.Group> groups) throws IOException, InterruptedException {
+        Set<String> withoutOffsets = new HashSet<>();
+        for (Source.Group group : groups) {
+            String subject = "the group " + Words.name(group.id());
+            List<GroupOffsets.Offset> offsets =
+                    group.positions().stream().map(Source.Position::restored).toList();
+            if (!offsets.isEmpty() && !Restore.attempt(job, subject, () -> commit(group, offsets))) {
+                offsets.forEach(offset -> withoutOffsets.add(offset.partition().topic()));
+            }
+            if (!group.settings().isEmpty()) {
+                Restore.attempt(job, subject, () -> job.insist(() -> configure(group)));
             }
         }
-        var stored = target.patiently(() -> target.writer()
-                .storeOffsets(group.id(), group.isShare(), offsets, TargetWriter.OffsetRule.ONLY_MISSING)
-                .orThrow());
-        int kept = saved.size() - stored.written().size();
-        report.say("Group " + group.id() + ": restored "
-                + Report.count(stored.written().size(), "offset")
-                + (kept == 0 ? "" : ", and kept " + kept + " that it has in this cluster"));
-        offsets.stream()
-                .filter(each ->
-                        notes.containsKey(each.partition()) && stored.own().get(each.partition()) == each.next())
-                .forEach(each -> report.say(notes.get(each.partition())));
+        listener.groupsFinished();
+        return withoutOffsets;
     }
 
-    /** The log's present end would let a group skip the records that were written since the restore began. */
-    private long endOf(Epoch epoch) throws IOException, InterruptedException {
-        if (!endOffsets.containsKey(epoch)) {
-            endOffsets.put(
-                    epoch,
-                    target.patiently(() -> target.leaderOf(epoch.partition()).endOf(epoch.leaderEpoch())));
-        }
-        return endOffsets.get(epoch);
+    private void commit(Source.Group group, List<GroupOffsets.Offset> offsets)
+            throws IOException, InterruptedException {
+        TargetWriter.OffsetRule rule =
+                (wanted, own) -> openTopics.contains(wanted.partition().topic()) ? own < 0 : own != wanted.next();
+        TargetWriter.Stored stored = job.ask(() -> job.writerTo(brokers)
+                .storeOffsets(group.id(), group.isShare(), offsets, rule)
+                .orThrow());
+        listener.groupRestored(group, stored);
+    }
+
+    private void configure(Source.Group group) throws IOException {
+        var resource = new ConfigResource(ConfigResource.Type.GROUP, group.id());
+        Configs.Described live = LastingException.check(
+                "read the settings of a group",
+                Configs.describe(brokers, List.of(resource), null).getFirst());
+        Map<String, String> lacking = new TreeMap<>(group.settings());
+        lacking.keySet().removeAll(live.values(live::isOwn).keySet());
+        job.writerTo(brokers)
+                .storeSettings(group.id(), Configs.setting(lacking))
+                .forEach((key, reason) -> job.problem("the setting " + key + " of the group " + Words.name(group.id())
+                        + " is not restored: " + reason));
     }
 }

@@ -1,14 +1,19 @@
 /**
- * {@code ottla remote restore}. It copies no records: a leader with an empty log continues after the segments in the bucket.
+ * Brings topics back into a cluster. {@link io.ottla.broker.cli.restore.Restore} has the steps and their rules, and a
+ * {@link io.ottla.broker.cli.restore.Source} has the data.
  *
  * <pre>
- *   TopicChoice       finds the topics in the bucket
- *   TopicCreation     creates each with its old id, in a new era of leader epochs
- *   PartitionRestore  waits for each leader, and aborts the transactions whose ends are lost
- *   GroupRestore      commits the saved offsets
- *   Restore           runs these steps, and takes the bucket over
+ *   step                  source "point": a backup       source "tier": the bucket of tiered storage
+ *   ───────────────────   ────────────────────────────   ───────────────────────────────────────────
+ *   plan the topics       new ids                        the old ids
+ *   check for gaps
+ *   create the topics     closed: producers retry        open at once
+ *   fill the topics       sends the packs                the leaders continue after the segments
+ *   restore the groups
+ *   open the topics       promotes them
  * </pre>
  *
- * <p>The command keeps no state and undoes nothing. Each step asks the cluster for what is missing, so it can be repeated.
+ * <p>A restore stores no progress and undoes nothing. Each step asks the cluster for what is missing, so the command can
+ * be repeated after any interruption.
  */
 package io.ottla.broker.cli.restore;

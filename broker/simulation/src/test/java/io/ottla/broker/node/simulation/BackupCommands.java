@@ -4,11 +4,11 @@ import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.RunId;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Limits;
-import io.ottla.broker.backup.restore.Restore;
-import io.ottla.broker.backup.restore.Wish;
 import io.ottla.broker.backup.save.Backup;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.cli.mirror.ReportedDelays;
+import io.ottla.broker.cli.restore.point.BackupRestore;
+import io.ottla.broker.cli.restore.point.Wish;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Encoder;
@@ -68,7 +68,7 @@ final class BackupCommands implements AutoCloseable {
     }
 
     void restore(Wish wish) {
-        begin((brokers, store) -> new Restore(brokers, store, wish).run());
+        begin((brokers, store) -> new BackupRestore(brokers, store, wish).run());
     }
 
     private void begin(Work work) {

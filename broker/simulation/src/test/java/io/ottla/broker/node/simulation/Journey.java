@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
-import io.ottla.broker.backup.restore.Wish;
 import io.ottla.broker.backup.save.Backup;
 import io.ottla.broker.cli.mirror.MirrorCluster;
 import io.ottla.broker.cli.mirror.MirrorStart;
 import io.ottla.broker.cli.mirror.Promotion;
-import io.ottla.broker.cli.restore.Restore;
-import io.ottla.broker.cli.restore.Target;
+import io.ottla.broker.cli.restore.point.Wish;
+import io.ottla.broker.cli.restore.tier.RemoteRestore;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
@@ -188,8 +187,8 @@ final class Journey implements AutoCloseable {
     private String restoreBucket() {
         return run(target, (command, out) -> {
             var bucket = new Bucket(new SimulatedStore(target, 0, command::sleep, () -> false), new RemoteKeys(""));
-            new Restore(bucket, new Target(command, command), target.random(), out)
-                    .run(new Restore.Order(List.of(), false, false, Set.of("topic")))
+            new RemoteRestore(bucket, command, command, target.random(), out)
+                    .run(new RemoteRestore.Order(List.of(), false, false, Set.of("topic")))
                     .forEach(out);
         });
     }

@@ -3,8 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
-import io.ottla.broker.cli.restore.Restore;
-import io.ottla.broker.cli.restore.Target;
+import io.ottla.broker.cli.restore.tier.RemoteRestore;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.RemoteKeys;
 import io.ottla.wire.batch.RecordBatch;
@@ -64,9 +63,8 @@ final class TieredRestore {
                     var bucket = new Bucket(
                             new SimulatedStore(cluster, 0, command::sleep, () -> false),
                             new RemoteKeys(TieredPlan.PREFIX));
-                    var target = new Target(command, command);
-                    out.accept(new Restore(bucket, target, cluster.random(), cluster.log()::trace)
-                            .run(new Restore.Order(choice(bucket), true, false, Set.of("topic")))
+                    out.accept(new RemoteRestore(bucket, command, command, cluster.random(), cluster.log()::trace)
+                            .run(new RemoteRestore.Order(choice(bucket), true, false, Set.of("topic")))
                             .toString());
                 })
                 .result();

@@ -1,9 +1,11 @@
-package io.ottla.broker.backup.restore;
+package io.ottla.broker.cli.restore.point;
 
 import io.ottla.broker.backup.format.SavedTopic;
 import io.ottla.broker.backup.format.TopicFacts;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Shown;
+import io.ottla.broker.cli.restore.SourceTopic;
+import io.ottla.broker.cli.restore.Target;
 import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
@@ -13,28 +15,22 @@ import io.ottla.broker.transfer.Adjustment;
 import io.ottla.broker.transfer.CarriedTopic;
 import io.ottla.broker.transfer.CopiedSettings;
 import io.ottla.broker.transfer.LiveTopic;
-import io.ottla.broker.transfer.TargetWriter;
 import io.ottla.controller.configdef.TopicKeyTable.Way;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.decide.Ids;
 import io.ottla.controller.decide.RestoreTopic;
 import io.ottla.storage.remote.Era;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
-/** Creates topics with their saved settings, and tells where it departs from them. */
-final class Creation {
-    /** A managed service such as Azure Event Hubs names no replicas. Its topics get this many, if there is room. */
-    private static final int REPLICAS_IF_UNKNOWN = 3;
-
+/** Gives the topics of a point the keys of a mirror, which close them to producers, and recognises them by these keys. */
+final class PointTopics {
     private final BrokerCalls brokers;
     private final Job job;
     private final String clusterId;
@@ -45,21 +41,35 @@ final class Creation {
     /** The cluster goes on from here, so that no new producer gets the id of a saved one. */
     private final long nextProducerId;
 
-    private final TargetWriter writer;
-
-    /** The topics that each departure concerns. */
-    private final Map<Adjustment, Set<String>> departures = new LinkedHashMap<>();
-
     /** @param clusterId that of the saved cluster */
-    Creation(BrokerCalls brokers, Job job, String clusterId, long pointMs, RaisedLimits limits) {
+    PointTopics(BrokerCalls brokers, Job job, String clusterId, long pointMs, RaisedLimits limits) {
         this.brokers = brokers;
         this.job = job;
-        this.writer = job.writerTo(brokers);
         this.clusterId = clusterId;
         this.pointMs = pointMs;
         this.limits = limits;
         this.ageMs = Math.max(0, job.clock().nowMs() - pointMs);
         this.nextProducerId = job.random().nextLong(TopicMirror.PRODUCER_ID_MIN, TopicMirror.FIRST_PRODUCER_ID_MAX);
+    }
+
+    /** Returns a saved topic under its name in the cluster. */
+    SourceTopic named(String name, SavedTopic saved) {
+        return new SourceTopic() {
+            @Override
+            public String name() {
+                return name;
+            }
+
+            @Override
+            public Blueprint blueprint() {
+                return blueprintOf(name, saved);
+            }
+
+            @Override
+            public Optional<Target> findCreated() throws IOException {
+                return find(name, saved);
+            }
+        };
     }
 
     /** The value by which a repeated restore knows its own topic. */
@@ -73,25 +83,21 @@ final class Creation {
         return new TopicMirror.Source(TopicMirror.BACKUP, Era.startAfter(highestEpoch), pointMs, id, clusterId.strip());
     }
 
-    /** Finds the form in which the cluster takes a topic. Changes nothing. */
-    TargetWriter.Plan plan(String name, SavedTopic saved) throws IOException {
+    private SourceTopic.Blueprint blueprintOf(String name, SavedTopic saved) {
         TopicFacts facts = saved.facts();
         TopicMirror.Source source = sourceOf(saved);
         // In this state, producers retry, and keep their order.
         Map<String, String> required = source.keysFor(TopicMirror.State.PROMOTING);
+        List<Adjustment> adjustments = new ArrayList<>();
         limits.of(saved, ageMs).forEach((key, raised) -> {
             required.put(key, raised);
-            depart(name, new Adjustment.RetentionRaised(key, facts.valueOf(key, "")));
+            adjustments.add(new Adjustment.RetentionRaised(key, facts.valueOf(key, "")));
         });
         // The topic gets a new id. With its old one, a leftover folder would pass for a replica.
         var origin = new RestoreTopic.Origin(Ids.random(job.random()), source.firstEpoch(), nextProducerId);
         var settings = CopiedSettings.of(Way.BACKUP, facts.settings(), facts.defaults());
-        int replicas = facts.replicas() > 0 ? facts.replicas() : REPLICAS_IF_UNKNOWN;
-        var topic = new CarriedTopic(name, saved.logs().size(), replicas, settings, required, origin);
-        TargetWriter.Plan agreed = writer.plan(topic)
-                .orElseThrow(() -> new LastingException("cannot create the topic " + name + ", since it exists"));
-        agreed.adjustments().forEach(each -> depart(name, each));
-        return agreed;
+        var topic = new CarriedTopic(name, saved.logs().size(), facts.replicas(), settings, required, origin);
+        return new SourceTopic.Blueprint(topic, adjustments, /* isOpen= */ false);
     }
 
     /** The edits that open a topic, and begin its retention. With the source, they fail on the topic of another restore. */
@@ -101,26 +107,13 @@ final class Creation {
         return Configs.setting(keys);
     }
 
-    private void depart(String name, Adjustment how) {
-        departures.computeIfAbsent(how, first -> new TreeSet<>()).add(name);
-    }
-
-    void tellDepartures() {
-        departures.forEach((how, names) -> job.say(how.text() + " for: " + Names.shown(names) + "."));
-    }
-
-    Target create(TargetWriter.Plan plan, SavedTopic saved) throws IOException {
-        String name = plan.topic().name();
-        Optional<Uuid> id = writer.create(plan);
-        if (id.isPresent()) {
-            return new Target(name, id.get(), saved, false);
+    private Optional<Target> find(String name, SavedTopic saved) throws IOException {
+        var metadata = Topics.named(brokers, List.of(name));
+        if (metadata.topics().getFirst().errorCode() == ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()) {
+            throw new LastingException("cannot create the topic " + name + ", since it exists");
         }
-        // The answer to an earlier attempt may have been lost.
-        Map<String, LiveTopic> live = LiveTopic.read(brokers, Topics.named(brokers, List.of(name)), any -> true);
-        if (live.isEmpty()) {
-            throw new IOException("the topic " + name + " exists, but a broker does not know it");
-        }
-        return begunAmong(Map.of(name, saved), live).getFirst();
+        return begunAmong(Map.of(name, saved), LiveTopic.read(brokers, metadata, _ -> true)).stream()
+                .findFirst();
     }
 
     /** Returns the topics of an earlier attempt, and refuses any other that exists. */
@@ -130,7 +123,7 @@ final class Creation {
         chosen.forEach((name, saved) -> {
             LiveTopic topic = live.get(name);
             if (topic != null && topic.isFrom(sourceOf(saved))) {
-                begun.add(new Target(name, topic.id(), saved, topic.unfinished().isEmpty()));
+                begun.add(new Target(name, topic.id(), topic.unfinished().isEmpty()));
             } else if (topic != null) {
                 taken.add(name);
             }

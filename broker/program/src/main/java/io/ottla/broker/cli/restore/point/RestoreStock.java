@@ -1,9 +1,10 @@
-package io.ottla.broker.backup.restore;
+package io.ottla.broker.cli.restore.point;
 
 import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.SavedGroup;
 import io.ottla.broker.backup.format.SavedStock;
 import io.ottla.broker.backup.format.SavedTopic;
+import io.ottla.broker.cli.restore.Target;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.GroupOffsets;
@@ -52,7 +53,7 @@ record RestoreStock(BrokerCalls brokers, Wish wish, Point point, Map<String, Sav
     TargetStock take(List<Target> begun) throws IOException {
         TargetStock stock = new TargetStock(brokers);
         Set<String> finished =
-                begun.stream().filter(Target::isFinished).map(Target::name).collect(Collectors.toSet());
+                begun.stream().filter(Target::isOpen).map(Target::name).collect(Collectors.toSet());
         // Only a topic with its old name gets the offsets of groups.
         Set<String> unrenamed = chosen.keySet().stream()
                 .filter(name -> chosen.get(name).name().equals(name))

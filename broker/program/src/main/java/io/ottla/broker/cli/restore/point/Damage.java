@@ -1,4 +1,4 @@
-package io.ottla.broker.backup.restore;
+package io.ottla.broker.cli.restore.point;
 
 import io.ottla.broker.backup.format.Point;
 import io.ottla.broker.backup.format.SavedTopic;
@@ -6,6 +6,7 @@ import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.store.BackupStore;
 import io.ottla.broker.backup.store.DamageException;
 import io.ottla.broker.backup.store.Holes;
+import io.ottla.broker.cli.restore.Target;
 import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.LastingException;
@@ -62,7 +63,7 @@ final class Damage {
     void check(Point point, Map<String, SavedTopic> chosen, List<Target> begun)
             throws IOException, InterruptedException {
         Map<String, SavedTopic> needed = new TreeMap<>(chosen);
-        begun.stream().filter(Target::isFinished).map(Target::name).forEach(needed::remove);
+        begun.stream().filter(Target::isOpen).map(Target::name).forEach(needed::remove);
         Holes holes = Holes.find(store, point.outline().indexes(), needed.values());
         if (holes.isEmpty()) {
             return;
@@ -97,7 +98,7 @@ final class Damage {
                         ? ""
                         : " Aborted " + Words.some(loss.transactions(), "transaction")
                                 + " whose end may have been there."));
-        if (loss.feed().topic.saved().facts().hasCleanupPolicy("compact")) {
+        if (loss.feed().facts.hasCleanupPolicy("compact")) {
             compacted.add(loss.feed().name.topic());
         }
     }

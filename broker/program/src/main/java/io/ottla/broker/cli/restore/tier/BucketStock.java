@@ -1,4 +1,4 @@
-package io.ottla.broker.cli.restore;
+package io.ottla.broker.cli.restore.tier;
 
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.GroupOffsets;
@@ -33,7 +33,7 @@ record BucketStock(List<StoredTopic> chosen, Map<String, Uuid> ids, Map<SavedOff
         List<TargetStock.Group> groups = new ArrayList<>();
         List<ReadingGroup> readers = new ArrayList<>();
         offsets.forEach((group, saved) -> {
-            var own = saved.stream().map(GroupRestore::offsetOf).toList();
+            var own = saved.stream().map(BucketSource::offsetOf).toList();
             List<TopicPartition> partitions = own.stream()
                     .filter(offset -> offset.topicId()
                             .equals(tiered.get(offset.partition().topic())))

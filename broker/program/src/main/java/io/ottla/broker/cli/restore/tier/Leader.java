@@ -1,4 +1,4 @@
-package io.ottla.broker.cli.restore;
+package io.ottla.broker.cli.restore.tier;
 
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The requests to the leader of one partition. */
-record Leader(Target target, LedPartition source, int epoch) {
+record Leader(TargetCluster cluster, LedPartition source, int epoch) {
 
     /** Fails until the leader has found its place in the bucket. */
     long logStartOffset() throws IOException {
@@ -25,16 +25,16 @@ record Leader(Target target, LedPartition source, int epoch) {
 
     private long offsetAt(long timestamp) throws IOException {
         var request = PartitionReads.request(List.of(source.partition()), epoch, timestamp);
-        return target.check(
+        return cluster.check(
                 "read the offsets of " + source.partition(),
-                PartitionReads.offset(target.calls(), source.leader(), request));
+                PartitionReads.offset(cluster.calls(), source.leader(), request));
     }
 
     /** The offset after the records of {@code earlierEpoch}, and of all epochs before it. */
     long endOf(int earlierEpoch) throws IOException {
         TopicPartition partition = source.partition();
         Long end = PartitionReads.endsOfEpoch(
-                        target.calls(), source.leader(), Map.of(partition, epoch), any -> earlierEpoch)
+                        cluster.calls(), source.leader(), Map.of(partition, epoch), any -> earlierEpoch)
                 .get(partition);
         if (end == null) {
             throw new IOException("cannot read the epochs of " + partition);
@@ -45,9 +45,9 @@ record Leader(Target target, LedPartition source, int epoch) {
     /** Aborts the transactions that a former cluster has begun, and returns their first offsets. */
     List<Long> abortFormerTransactions() throws IOException {
         long restoredEnd = Era.startOf(epoch) == 0 ? 0 : endOf(Era.startOf(epoch) - 1);
-        var answer = target.check(
+        var answer = cluster.check(
                 "read the producers of " + source.partition(),
-                PartitionReads.producers(target.calls(), source, List.of()));
+                PartitionReads.producers(cluster.calls(), source, List.of()));
         List<Long> firstOffsets = new ArrayList<>();
         for (var producer : answer.activeProducers()) {
             if (producer.currentTxnStartOffset() >= 0 && producer.currentTxnStartOffset() < restoredEnd) {
@@ -69,9 +69,9 @@ record Leader(Target target, LedPartition source, int epoch) {
                         .name(partition.topic())
                         .partitionIndexes(List.of(partition.partition()))));
         var request = new WriteTxnMarkersRequest().markers(List.of(marker));
-        var answer = target.calls().ask(source.leader(), request, WriteTxnMarkersResponse.class);
+        var answer = cluster.calls().ask(source.leader(), request, WriteTxnMarkersResponse.class);
         var written =
                 answer.markers().getFirst().topics().getFirst().partitions().getFirst();
-        target.check("abort a transaction in " + partition, Reply.of(written.errorCode(), null));
+        cluster.check("abort a transaction in " + partition, Reply.of(written.errorCode(), null));
     }
 }

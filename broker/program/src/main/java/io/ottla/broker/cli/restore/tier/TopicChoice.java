@@ -1,5 +1,6 @@
-package io.ottla.broker.cli.restore;
+package io.ottla.broker.cli.restore.tier;
 
+import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.Era;
@@ -26,8 +27,8 @@ final class TopicChoice {
                     + " If a client has just created it, stop the client and delete that topic";
 
     private final Bucket bucket;
-    private final Target target;
-    private final Report report;
+    private final TargetCluster cluster;
+    private final Job job;
     private final Map<Uuid, SavedTopic> saved = new HashMap<>();
 
     /** The ids for each name, with that of the latest cluster first. */
@@ -38,10 +39,10 @@ final class TopicChoice {
 
     private final Map<Uuid, String> names = new LinkedHashMap<>();
 
-    TopicChoice(Bucket bucket, Target target, Report report) throws IOException {
+    TopicChoice(Bucket bucket, TargetCluster cluster, Job job) throws IOException {
         this.bucket = bucket;
-        this.target = target;
-        this.report = report;
+        this.cluster = cluster;
+        this.job = job;
         for (SavedTopic topic : new SavedState(bucket).topics().reversed()) {
             saved.put(topic.id(), topic);
             names.put(topic.id(), topic.name());
@@ -78,8 +79,8 @@ final class TopicChoice {
                     "the bucket has no such topic, or it was deleted. Check the name, and rsm.config.key.prefix");
         }
         String name = names.get(ids.getFirst());
-        Optional<MetadataResponseTopic> live = target.patiently(() -> target.topic(name));
-        boolean isOwn = live.isPresent() && !target.patiently(() -> wasRestored(live.get()));
+        Optional<MetadataResponseTopic> live = cluster.patiently(() -> cluster.topic(name));
+        boolean isOwn = live.isPresent() && !cluster.patiently(() -> wasRestored(live.get()));
         List<StoredTopic> stored = new ArrayList<>();
         for (Uuid id : ids) {
             if (!(isOwn && live.get().topicId().equals(id))) {
@@ -92,15 +93,15 @@ final class TopicChoice {
                 .findFirst();
         chosen.ifPresent(stored::remove);
         for (StoredTopic other : stored.stream().filter(StoredTopic::hasRecords).toList()) {
-            if (chosen.isEmpty() && target.patiently(() -> target.isMirror(name))) {
-                report.say("  A backup or a mirror has brought it back. Its former objects stay in the bucket, as "
-                        + name + "-" + other.id() + ", and may have later records.");
+            if (chosen.isEmpty() && cluster.patiently(() -> cluster.isMirror(name))) {
+                job.say("  A backup or a mirror has brought it back. Its former objects stay in the bucket, as " + name
+                        + "-" + other.id() + ", and may have later records.");
                 continue;
             }
             if (chosen.isEmpty()) {
                 throw new LastingException(TAKEN);
             }
-            report.say("  The bucket has another topic of this name, which is left out. '--topic " + name + "-"
+            job.say("  The bucket has another topic of this name, which is left out. '--topic " + name + "-"
                     + other.id() + "' names it.");
         }
         return chosen;
@@ -109,6 +110,6 @@ final class TopicChoice {
     /** A mirror has such epochs, too. A restored one has lost its keys. */
     private boolean wasRestored(MetadataResponseTopic topic) throws IOException {
         return topic.partitions().stream().anyMatch(partition -> Era.startOf(partition.leaderEpoch()) > 0)
-                && !target.isMirror(topic.name());
+                && !cluster.isMirror(topic.name());
     }
 }

@@ -1,8 +1,9 @@
-package io.ottla.broker.backup.restore;
+package io.ottla.broker.cli.restore.point;
 
 import io.ottla.broker.backup.format.Extent;
 import io.ottla.broker.backup.format.Index;
 import io.ottla.broker.backup.format.Pack;
+import io.ottla.broker.backup.format.SavedTopic;
 import io.ottla.broker.backup.job.Gauge;
 import io.ottla.broker.backup.job.Job;
 import io.ottla.broker.backup.job.Shown;
@@ -11,6 +12,7 @@ import io.ottla.broker.backup.store.DamageException;
 import io.ottla.broker.backup.store.PackContent;
 import io.ottla.broker.backup.store.Remains;
 import io.ottla.broker.backup.store.Salvage;
+import io.ottla.broker.cli.restore.Target;
 import io.ottla.broker.observe.status.Names;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.peer.client.BrokerCalls;
@@ -38,15 +40,17 @@ final class Replay {
     private long bytes;
     private long sentOffsets;
 
-    Replay(BackupStore store, BrokerCalls brokers, List<Target> topics, Wish wish) {
+    /** @param chosen the saved topics by their new names */
+    Replay(BackupStore store, BrokerCalls brokers, List<Target> topics, Map<String, SavedTopic> chosen, Wish wish) {
         this.damage = new Damage(store, wish);
         this.store = store;
         this.job = store.job();
         this.sender = new Sender(brokers, job);
         this.beganMs = job.clock().steadyMs();
         for (Target topic : topics) {
-            for (int partition = 0; partition < topic.saved().logs().size(); partition++) {
-                Feed feed = new Feed(topic, partition, damage::tell);
+            SavedTopic saved = chosen.get(topic.name());
+            for (int partition = 0; partition < saved.logs().size(); partition++) {
+                Feed feed = new Feed(topic, saved, partition, damage::tell);
                 byCopy.put(feed.saved.copy(), feed);
             }
         }

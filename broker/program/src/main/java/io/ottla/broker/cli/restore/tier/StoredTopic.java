@@ -1,4 +1,4 @@
-package io.ottla.broker.cli.restore;
+package io.ottla.broker.cli.restore.tier;
 
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.transfer.stock.SchemaSigns;

@@ -1,4 +1,4 @@
-package io.ottla.broker.backup.restore;
+package io.ottla.broker.cli.restore.point;
 
 import io.ottla.broker.backup.format.Outline;
 import java.util.Map;

@@ -1,7 +1,10 @@
-package io.ottla.broker.backup.restore;
+package io.ottla.broker.cli.restore.point;
 
 import io.ottla.broker.backup.format.Extent;
 import io.ottla.broker.backup.format.SavedLog;
+import io.ottla.broker.backup.format.SavedTopic;
+import io.ottla.broker.backup.format.TopicFacts;
+import io.ottla.broker.cli.restore.Target;
 import io.ottla.broker.data.partition.RestoredRange;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.storage.TopicPartition;
@@ -21,6 +24,7 @@ import java.util.function.Consumer;
 final class Feed {
     final Target topic;
     final TopicPartition name;
+    final TopicFacts facts;
     final SavedLog saved;
 
     private final Deque<Piece> pieces = new ArrayDeque<>(1);
@@ -37,11 +41,12 @@ final class Feed {
     record Loss(Feed feed, long fromOffset, long toOffset, int transactions) {}
 
     /** Begins with the question for the log's end. */
-    Feed(Target topic, int partition, Consumer<Loss> losses) {
+    Feed(Target topic, SavedTopic savedTopic, int partition, Consumer<Loss> losses) {
         this.losses = losses;
         this.topic = topic;
         this.name = new TopicPartition(topic.name(), partition);
-        this.saved = topic.saved().logs().get(partition);
+        this.facts = savedTopic.facts();
+        this.saved = savedTopic.logs().get(partition);
         pieces.add(new Piece(RestoredRange.NONE, BufferRecords.EMPTY.buffer(), false));
     }
 
