@@ -209,11 +209,20 @@ final class CommandCases {
 
     private static List<Case> moves() {
         return List.of(
-                plain("give-up", "--topic long --partition 0"),
                 new Case("balance", "the plan for uneven traffic", site -> (Case.Offline)
                         () -> site.shell().runMain(UnevenPlan.class, Integer.toString(site.scaled(2_000)))),
                 new Case("balance", "--apply", site -> onFullBroker(site, "balance --measure 0 --apply")),
-                new Case("drain", site -> onFullBroker(site, "drain 1")));
+                new Case("drain", site -> onFullBroker(site, "drain 1")),
+                new Case("give-up", "without damage", CommandCases::lookForDamage));
+    }
+
+    /** Only the nodes of a cluster repair their logs. */
+    private static Case.Job lookForDamage(Site site) throws Exception {
+        String topic = site.newName();
+        Stock stock = new Stock(site, site.pair());
+        stock.create(List.of(Requests.topicOnBrokerOne(topic, site.scaled(10))));
+        stock.send(9, stock.each(Stock.RECORDS / 100, _ -> Requests.produce(topic, 0, 100, System.currentTimeMillis())));
+        return site.ottla(site.pair(), "give-up --partition 0 --topic " + topic);
     }
 
     private static Case.Job onFullBroker(Site site, String line) throws Exception {

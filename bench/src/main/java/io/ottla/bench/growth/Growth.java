@@ -59,9 +59,12 @@ public final class Growth implements Callable<Integer> {
         System.exit(new CommandLine(new Growth()).execute(arguments));
     }
 
-    /** The console comes last, since it goes on asking its node for ten seconds. */
+    /**
+     * The console goes on asking its node for ten seconds, so the cases without a node follow it. The copies come last,
+     * since mirrors and tiered topics keep their nodes busy for good.
+     */
     private static List<Case> cases() {
-        return Stream.of(CommandCases.all(), CopyCases.all(), FileCases.all(), RouteCases.all())
+        return Stream.of(CommandCases.all(), RouteCases.all(), FileCases.all(), CopyCases.all())
                 .flatMap(List::stream)
                 .toList();
     }
