@@ -221,7 +221,8 @@ final class CommandCases {
         String topic = site.newName();
         Stock stock = new Stock(site, site.pair());
         stock.create(List.of(Requests.topicOnBrokerOne(topic, site.scaled(10))));
-        stock.send(9, stock.each(Stock.RECORDS / 100, _ -> Requests.produce(topic, 0, 100, System.currentTimeMillis())));
+        stock.send(
+                9, stock.each(Stock.RECORDS / 100, _ -> Requests.produce(topic, 0, 100, System.currentTimeMillis())));
         return site.ottla(site.pair(), "give-up --partition 0 --topic " + topic);
     }
 

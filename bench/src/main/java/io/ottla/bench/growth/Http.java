@@ -18,15 +18,11 @@ final class Http {
         return send(HttpRequest.newBuilder(URI.create(url)), HttpResponse.BodyHandlers.ofString());
     }
 
-    /** Reads a stream of events until it has had this many. */
-    static void follow(String url, int events) throws IOException, InterruptedException {
+    /** Reads this many lines of a live response. Each line is a page. */
+    static void follow(String url, int count) throws IOException, InterruptedException {
         try (Stream<String> lines =
                 send(HttpRequest.newBuilder(URI.create(url)), HttpResponse.BodyHandlers.ofLines())) {
-            if (lines.filter(line -> line.startsWith("data"))
-                            .limit(events)
-                            .toList()
-                            .size()
-                    < events) {
+            if (lines.limit(count).toList().size() < count) {
                 throw new IOException("the stream has ended");
             }
         }
