@@ -21,8 +21,8 @@ record LogReportWiring(Node node, PartitionService service) implements BrokerPar
             cluster.controller().addListener(reporter);
             for (Shard shard : partitions.shards()) {
                 shard.sendEvenIfFull(turn -> {
-                    partitions.tableOf(shard).failures().onStalledCopy(reporter::reportStalled);
-                    partitions.tableOf(shard).handOvers().reportBy(reporter::reportHandedOver);
+                    partitions.wiringOf(shard).failures().onStalledCopy(reporter::reportStalled);
+                    partitions.wiringOf(shard).handOvers().reportBy(reporter::reportHandedOver);
                 });
             }
         }

@@ -143,7 +143,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
         service().nameClashes().forEach(name -> signs.add(Sign.ofPartition(Sign.Type.NAME_CLASH, name)));
         service().withReversedFiles().forEach(name -> signs.add(Sign.ofPartition(Sign.Type.RECORDS_REVERSED, name)));
         for (Shard shard : service().partitions().shards()) {
-            signs.addAll(Signs.ofFailures(service().partitions().tableOf(shard).failures()));
+            signs.addAll(Signs.ofFailures(service().partitions().wiringOf(shard).failures()));
         }
         service().jobs().reports().forEach(job -> signs.add(Work.of(job).toSign()));
         service()

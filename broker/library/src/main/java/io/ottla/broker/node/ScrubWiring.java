@@ -39,7 +39,7 @@ final class ScrubWiring implements BrokerPart {
         Counter findings = node.metrics().counter(MetricName.of("log_damage_found_total"));
         for (Shard shard : partitions.shards()) {
             shard.sendEvenIfFull(
-                    turn -> partitions.tableOf(shard).failures().onDamage((partition, later) -> findings.increment()));
+                    turn -> partitions.wiringOf(shard).failures().onDamage((partition, later) -> findings.increment()));
         }
     }
 
@@ -48,7 +48,8 @@ final class ScrubWiring implements BrokerPart {
         if (!node.settings().controller().quorum().isOpen()) {
             lone = new LoneDamage();
             for (Shard shard : partitions.shards()) {
-                shard.sendEvenIfFull(turn -> lone.watch(partitions.tableOf(shard), turn));
+                shard.sendEvenIfFull(turn -> lone.watch(
+                        partitions.tableOf(shard), partitions.wiringOf(shard).failures(), turn));
             }
         }
         long intervalMs = node.settings().scrubIntervalMs();

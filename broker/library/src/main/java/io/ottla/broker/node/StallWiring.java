@@ -7,8 +7,8 @@ import io.ottla.broker.control.membership.StallWatch.Kind;
 import io.ottla.broker.control.membership.StallWatch.Work;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.data.partition.ClusterView;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.partition.SlowDisks;
 import io.ottla.broker.observe.status.sign.HangNotices;
 import io.ottla.broker.observe.status.sign.Sign;
@@ -148,9 +148,11 @@ final class StallWiring implements BrokerPart, HungDisks.Broker {
         List<Work> watched = new ArrayList<>();
         Partitions all = partitions.service().partitions();
         for (Shard shard : all.shards()) {
-            PartitionTable table = all.tableOf(shard);
+            ShardWiring wiring = all.wiringOf(shard);
             watched.add(new Work(Kind.SHARD, task -> shard.sendEvenIfFull(turn -> task.run())));
-            watched.add(new Work(Kind.RECORDS, task -> shard.sendEvenIfFull(turn -> table.afterAwaitedFlushes(task))));
+            watched.add(new Work(
+                    Kind.RECORDS,
+                    task -> shard.sendEvenIfFull(turn -> wiring.flushes().afterAwaited(task))));
         }
         watched.add(new Work(Kind.METADATA, this::afterTurnOfController));
         watched.add(new Work(Kind.FOLDERS, partitions.keeper()));

@@ -1,7 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.data.logs.PartitionService;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.tier.ClusterClaim;
 import io.ottla.broker.tier.TierEnvironment;
@@ -66,10 +66,10 @@ final class TierWiring implements BrokerPart {
     }
 
     private void guardFolders(ControllerAccess cluster) {
-        PartitionTable table =
-                service.partitions().tableOf(service.partitions().shards().getFirst());
+        ShardWiring wiring =
+                service.partitions().wiringOf(service.partitions().shards().getFirst());
         for (Path folder : node.settings().storage().logDirs()) {
-            cluster.controller().addListener(new ExportGuard(table, service.views(), folder));
+            cluster.controller().addListener(new ExportGuard(wiring, service.views(), folder));
         }
     }
 }

@@ -6,9 +6,11 @@ import io.ottla.broker.data.append.ConditionalAppend;
 import io.ottla.broker.data.partition.AppendReply;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionAppends;
 import io.ottla.broker.data.partition.PartitionReceiver;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.shard.NextStep;
@@ -36,11 +38,14 @@ public final class SchemaAppends {
     private static final short ACKS_ALL = -1;
 
     private final PartitionTable table;
+    private final PartitionAppends appends;
     private final ClusterViews views;
     private final AppendTurns turns = new AppendTurns();
 
     public SchemaAppends(Partitions partitions, ClusterViews views) {
-        this.table = partitions.tableOf(PARTITION);
+        ShardWiring wiring = partitions.wiringOf(PARTITION);
+        this.table = wiring.table();
+        this.appends = wiring.appends();
         this.views = views;
     }
 
@@ -84,7 +89,7 @@ public final class SchemaAppends {
                 refuse.accept(refused.error());
             } else if (turns.admits(condition, partition.log().stagedEndOffset(), turn.steadyMs())) {
                 ByteBuffer batch = ((Admission.Admitted) admission).batch().bytes();
-                table.append(partition, batch, Verification.NO_TICKET, ACKS_ALL, turn, to);
+                appends.append(partition, batch, Verification.NO_TICKET, ACKS_ALL, turn, to);
             } else {
                 refuse.accept(ConditionalAppend.LOST);
             }

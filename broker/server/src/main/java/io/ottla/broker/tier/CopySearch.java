@@ -67,7 +67,7 @@ final class CopySearch {
             ask(left.subList(1, left.size()), state, doubtful);
         };
         if (state.isr().contains(replica)) {
-            tier.term.tiering().on(tier.table.shard()).replicaReads().read(tier.partition, replica, offset, answered);
+            tier.term.tiering().on(tier.shard).replicaReads().read(tier.partition, replica, offset, answered);
         } else {
             answered.accept(Answer.UNKNOWN);
         }

@@ -87,9 +87,9 @@ final class Expiry {
         long committed = Math.min(offset, log.highWatermark());
         if (committed > log.logStartOffset()) {
             log.advanceLogStartOffset(committed);
-            tier.table.touch(tier.partition, tier.turn);
+            tier.burst.touch(tier.partition, tier.turn);
             // After a kill, the log would start at the first segment that is still on the disk.
-            tier.table.applyRetention(tier.partition, tier.turn);
+            tier.retention.apply(tier.partition, tier.turn);
         }
     }
 

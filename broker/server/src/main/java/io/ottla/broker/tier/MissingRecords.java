@@ -64,7 +64,7 @@ final class MissingRecords {
         current.step();
         OptionalInt holder = current.result().map(CopySearch.Result::holder).orElse(OptionalInt.empty());
         if (holder.isPresent()) {
-            tier.table.failures().lacksRemoteRecords(tier.partition, id -> id == holder.getAsInt(), tier.turn);
+            tier.failures.lacksRemoteRecords(tier.partition, id -> id == holder.getAsInt(), tier.turn);
         }
         if (gap.flatMap(this::answersOn).isPresent()
                 && !trouble().equals(logged)

@@ -1,7 +1,11 @@
 package io.ottla.broker.tier;
 
+import io.ottla.broker.data.partition.Burst;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.PartitionFailures;
+import io.ottla.broker.data.partition.RetentionSteps;
+import io.ottla.broker.data.partition.ShardWiring;
+import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.budget.Account;
 import io.ottla.storage.remote.RemoteCatalog;
@@ -23,7 +27,10 @@ final class PartitionTier {
     private static final long LIST_PAUSE_MS = 500;
 
     final Term term;
-    final PartitionTable table;
+    final Shard shard;
+    final PartitionFailures failures;
+    final Burst burst;
+    final RetentionSteps retention;
     final Partition partition;
     final ShardTurn turn;
     final Attempts attempts;
@@ -53,8 +60,11 @@ final class PartitionTier {
         }
     }
 
-    PartitionTier(Tiering tiering, PartitionTable table, Partition partition, ShardTurn turn) {
-        this.table = table;
+    PartitionTier(Tiering tiering, ShardWiring wiring, Partition partition, ShardTurn turn) {
+        this.shard = wiring.shard();
+        this.failures = wiring.failures();
+        this.burst = wiring.burst();
+        this.retention = wiring.retention();
         this.partition = partition;
         this.turn = turn;
         var name = new RemotePartition(
@@ -100,7 +110,7 @@ final class PartitionTier {
 
     void step() {
         if (!term.end().isDone()) {
-            table.failures().guarded(partition, turn, () -> {
+            failures.guarded(partition, turn, () -> {
                 duty.ifPresent(Duty::observe);
                 if (!isBusy) {
                     beginNext();
@@ -156,7 +166,7 @@ final class PartitionTier {
     private void answer(int count, Optional<RemoteListing> result) {
         List<Consumer<Optional<RemoteListing>>> served = askers.subList(0, count);
         for (Consumer<Optional<RemoteListing>> asker : served) {
-            table.shard().sendEvenIfFull(later -> asker.accept(term.end().isDone() ? Optional.empty() : result));
+            shard.sendEvenIfFull(later -> asker.accept(term.end().isDone() ? Optional.empty() : result));
         }
         served.clear();
         askableMs = turn.steadyMs() + LIST_PAUSE_MS;
@@ -183,7 +193,7 @@ final class PartitionTier {
                 failure -> {
                     fail(verb, Attempts.reason(failure));
                     if (failure instanceof CorruptLogException corrupt) {
-                        table.failures().damaged(partition, corrupt.damage(), turn);
+                        failures.damaged(partition, corrupt.damage(), turn);
                     }
                 });
     }
@@ -210,8 +220,7 @@ final class PartitionTier {
             term.tiering().checkPresent();
             return result;
         };
-        term.tiering()
-                .run(lane, table.shard(), checked, result -> ended(done, result), failure -> ended(failed, failure));
+        term.tiering().run(lane, shard, checked, result -> ended(done, result), failure -> ended(failed, failure));
     }
 
     private <T> void ended(Consumer<T> then, T outcome) {

@@ -3,6 +3,7 @@ package io.ottla.broker.tier;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.PartitionWatcher;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.remote.RemoteListing;
@@ -10,12 +11,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /** The tiered partitions of one shard. Owned by the shard. */
 public final class ShardTier {
     private final Tiering tiering;
     private final PartitionTable table;
+    private final BiFunction<Partition, ShardTurn, PartitionTier> newTerm;
 
     /** The partitions with a duty, and those whose listing was asked for. */
     private final Map<TopicPartition, PartitionTier> terms = new LinkedHashMap<>();
@@ -24,9 +27,10 @@ public final class ShardTier {
 
     private ReplicaReads replicaReads = (partition, brokerId, offset, then) -> then.accept(ReplicaReads.Answer.UNKNOWN);
 
-    ShardTier(Tiering tiering, PartitionTable table) {
+    ShardTier(Tiering tiering, ShardWiring wiring) {
         this.tiering = tiering;
-        this.table = table;
+        this.table = wiring.table();
+        this.newTerm = (partition, turn) -> new PartitionTier(tiering, wiring, partition, turn);
     }
 
     /**
@@ -44,7 +48,7 @@ public final class ShardTier {
      */
     public void list(Partition partition, Consumer<Optional<RemoteListing>> then) {
         table.shard().sendEvenIfFull(turn -> {
-            if (table.online(partition.name()) == partition) {
+            if (partition.isOnline()) {
                 termOf(partition, turn).list(then);
             } else {
                 then.accept(Optional.empty());
@@ -62,7 +66,7 @@ public final class ShardTier {
     }
 
     private PartitionTier termOf(Partition partition, ShardTurn turn) {
-        return terms.computeIfAbsent(partition.name(), name -> new PartitionTier(tiering, table, partition, turn));
+        return terms.computeIfAbsent(partition.name(), name -> newTerm.apply(partition, turn));
     }
 
     void start(ShardTurn turn) {

@@ -60,7 +60,7 @@ public final class Tiering {
             pools.put(lane, environment.pools().apply("tier-" + lane.name().toLowerCase(Locale.ROOT)));
         }
         shards = partitions.shards().stream()
-                .map(shard -> new ShardTier(this, partitions.tableOf(shard)))
+                .map(shard -> new ShardTier(this, partitions.wiringOf(shard)))
                 .toList();
         ownership = new Ownership(this, partitions.shards());
         sweeper = new Sweeper(this, partitions.shards().getFirst());

@@ -2,7 +2,7 @@ package io.ottla.broker.api;
 
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
@@ -60,11 +60,11 @@ public final class MirroredTopic {
 
     /** Runs a step on the partition's shard, and writes the batches that it has staged. */
     public <T> T onShard(BiFunction<Partition, ShardTurn, T> step) {
-        PartitionTable table = broker.service.partitions().tableOf(partition().name());
+        ShardWiring wiring = broker.service.partitions().wiringOf(partition().name());
         List<T> results = new ArrayList<>();
-        table.shard().sendEvenIfFull(turn -> {
+        wiring.shard().sendEvenIfFull(turn -> {
             results.add(step.apply(partition(), turn));
-            table.touch(partition(), turn);
+            wiring.burst().touch(partition(), turn);
         });
         broker.settle();
         return results.getFirst();

@@ -28,7 +28,7 @@ class ExportGuardTest {
         PartitionLog log = broker.partition("t", 0).log();
         folder = log.folder().getParent();
         var guard =
-                new ExportGuard(broker.service.partitions().tableOf(log.partition()), broker.service.views(), folder);
+                new ExportGuard(broker.service.partitions().wiringOf(log.partition()), broker.service.views(), folder);
         broker.follow((after, delta) -> {
             guard.onImage(image, after, delta);
             image = after;

@@ -1,6 +1,6 @@
 package io.ottla.broker.mirror;
 
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.mirror.copy.CopyLimit;
@@ -48,12 +48,12 @@ final class Link {
     void start(Counter bytes) {
         CopyLimit limit = new CopyLimit(() -> choice().bytesPerSecond(), bytes, environment.memory());
         for (Shard shard : environment.partitions().shards()) {
-            PartitionTable table = environment.partitions().tableOf(shard);
+            ShardWiring wiring = environment.partitions().wiringOf(shard);
             PeerCalls peers = connect();
             shard.sendEvenIfFull(turn -> {
-                ShardCopier copier = new ShardCopier(table, source, peers, limit, turn);
+                ShardCopier copier = new ShardCopier(wiring, source, peers, limit, turn);
                 copiers.add(copier);
-                table.watch(copier, turn);
+                wiring.table().watch(copier, turn);
             });
         }
         PeerCalls peers = connect();

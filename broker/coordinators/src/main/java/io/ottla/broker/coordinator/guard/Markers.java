@@ -6,9 +6,11 @@ import io.ottla.broker.coordinator.transaction.MarkerWriter;
 import io.ottla.broker.coordinator.transaction.state.TransactionVersion;
 import io.ottla.broker.data.partition.AppendReply;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionAppends;
 import io.ottla.broker.data.partition.PartitionReceiver;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardOverloadedException;
@@ -85,6 +87,7 @@ public final class Markers implements MarkerWriter {
     private final class OnShard implements ShardMessage {
         private final Shard shard;
         private final PartitionTable table;
+        private final PartitionAppends appends;
         private final List<TopicPartition> targets;
         private final TransactionEnd end;
         private final Answer answer;
@@ -93,7 +96,9 @@ public final class Markers implements MarkerWriter {
 
         private OnShard(Shard shard, List<TopicPartition> targets, TransactionEnd end, Answer answer) {
             this.shard = shard;
-            this.table = partitions.tableOf(shard);
+            ShardWiring wiring = partitions.wiringOf(shard);
+            this.table = wiring.table();
+            this.appends = wiring.appends();
             this.targets = targets;
             this.end = end;
             this.answer = answer;
@@ -145,7 +150,7 @@ public final class Markers implements MarkerWriter {
         }
 
         private void append(Partition partition, ShardTurn turn) {
-            table.appendMarker(
+            appends.appendMarker(
                     partition,
                     end.batch(turn.nowMs()),
                     end.transactionVersion(),

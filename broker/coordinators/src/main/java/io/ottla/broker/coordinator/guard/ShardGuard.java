@@ -4,7 +4,7 @@ import io.ottla.broker.coordinator.guard.TransactionGuards.Waiting;
 import io.ottla.broker.coordinator.transaction.OngoingTransactions;
 import io.ottla.broker.coordinator.transaction.TransactionalProducer;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.producer.Verification;
@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  * Owned by the shard.
  */
 final class ShardGuard {
-    private final PartitionTable table;
+    private final Shard shard;
     private final OngoingTransactions transactions;
     private final LostMarkers lostMarkers;
     private final GuardMetrics metrics;
@@ -60,12 +60,12 @@ final class ShardGuard {
     }
 
     ShardGuard(
-            PartitionTable table,
+            Shard shard,
             OngoingTransactions transactions,
             LostMarkers lostMarkers,
             GuardSettings settings,
             GuardMetrics metrics) {
-        this.table = table;
+        this.shard = shard;
         this.transactions = transactions;
         this.lostMarkers = lostMarkers;
         this.settings = settings;
@@ -123,11 +123,10 @@ final class ShardGuard {
         questions.forEach((client, checks) -> {
             List<TopicPartition> partitions =
                     checks.stream().map(one -> one.key.partition()).toList();
-            Consumer<Map<TopicPartition, ErrorCode>> answer =
-                    codes -> table.shard().sendEvenIfFull(later -> {
-                        metrics.timeMs().record(later.steadyMs() - askedMs);
-                        answered(client, checks, codes, later);
-                    });
+            Consumer<Map<TopicPartition, ErrorCode>> answer = codes -> shard.sendEvenIfFull(later -> {
+                metrics.timeMs().record(later.steadyMs() - askedMs);
+                answered(client, checks, codes, later);
+            });
             if (client.protocol().addsImplicitly()) {
                 transactions.add(client.producer(), partitions, answer);
             } else {
@@ -162,7 +161,7 @@ final class ShardGuard {
     private boolean followsLostMarker(Client client, Check confirmed, ShardTurn turn) {
         TransactionalProducer producer = client.producer();
         return client.protocol().addsImplicitly()
-                && table.online(confirmed.key.partition()) == confirmed.partition
+                && confirmed.partition.isOnline()
                 && lostMarkers.holdBack(confirmed.partition, producer.producerId(), producer.producerEpoch(), turn);
     }
 
@@ -180,7 +179,7 @@ final class ShardGuard {
         for (Waiting waiting : over.waiting) {
             if (error != ErrorCode.NONE) {
                 waiting.refused(error);
-            } else if (table.online(over.key.partition()) == over.partition) {
+            } else if (over.partition.isOnline()) {
                 waiting.admitted(over.partition, over.ticket, turn);
             } else {
                 waiting.refused(ErrorCode.NOT_LEADER_OR_FOLLOWER);

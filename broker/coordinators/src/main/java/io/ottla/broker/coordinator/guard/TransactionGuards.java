@@ -28,7 +28,7 @@ public final class TransactionGuards {
         GuardMetrics counts = GuardMetrics.of(metrics);
         this.partitions = partitions;
         this.guards = partitions.shards().stream()
-                .map(shard -> new ShardGuard(partitions.tableOf(shard), transactions, lostMarkers, settings, counts))
+                .map(shard -> new ShardGuard(shard, transactions, lostMarkers, settings, counts))
                 .toList();
     }
 

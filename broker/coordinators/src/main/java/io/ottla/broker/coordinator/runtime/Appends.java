@@ -2,7 +2,6 @@ package io.ottla.broker.coordinator.runtime;
 
 import io.ottla.broker.data.partition.AppendReply;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.shard.Timers;
 import io.ottla.wire.api.ErrorCode;
@@ -33,7 +32,7 @@ final class Appends {
     private static final ErrorCode ERROR_WHEN_OVERDUE = AppendErrors.ofEndedCoordinator(ErrorCode.REQUEST_TIMED_OUT);
     private static final long POSTPONED_MS = 1_000;
 
-    private final PartitionTable table;
+    private final ShardLogs logs;
     private final Partition partition;
     private final Compression compression;
     private final int commitTimeoutMs;
@@ -93,13 +92,13 @@ final class Appends {
 
     /** @param onRefused called once, with the log's error, when a batch accepted here can never be committed */
     Appends(
-            PartitionTable table,
+            ShardLogs logs,
             Partition partition,
             CoordinatorKind<?, ?, ?> kind,
             CoordinatorMetrics metrics,
             ShardTurn turn,
             Consumer<ErrorCode> onRefused) {
-        this.table = table;
+        this.logs = logs;
         this.partition = partition;
         this.compression = kind.compression();
         this.commitTimeoutMs = kind.commitTimeoutMs();
@@ -267,14 +266,14 @@ final class Appends {
 
     private void give(Written batch) {
         long placedMs = turn.nowMs();
-        table.failures()
+        logs.failures()
                 .guarded(
                         partition,
                         turn,
                         () -> batch.batch.append(
                                 partition, placedMs, reply -> settled(batch, reply, turn.nowMs() - placedMs)));
         if (!ended) {
-            table.touch(partition, turn);
+            logs.burst().touch(partition, turn);
         }
     }
 
@@ -311,7 +310,7 @@ final class Appends {
      */
     private boolean mayPass(ErrorCode error) {
         return error == ErrorCode.NOT_ENOUGH_REPLICAS
-                || (error == ErrorCode.KAFKA_STORAGE_ERROR && table.online(partition.name()) == partition);
+                || (error == ErrorCode.KAFKA_STORAGE_ERROR && partition.isOnline());
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.ottla.broker.coordinator.runtime;
 
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
@@ -65,7 +64,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
      * @param onBroken called when a coordinator cannot go on
      */
     record Environment<C, E extends CoordinatorEvent, R>(
-            PartitionTable table,
+            ShardLogs logs,
             Supplier<Optional<ClusterImage>> latestImage,
             OnBroken<C, E, R> onBroken,
             CoordinatorMetrics metrics) {}
@@ -82,15 +81,14 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
         this.environment = environment;
         this.machine = kind.newMachine(partition.name().partition());
         this.appends = new Appends(
-                environment.table(),
+                environment.logs(),
                 partition,
                 kind,
                 environment.metrics(),
                 turn,
                 error -> environment.onBroken().broken(this, AppendErrors.ofEndedCoordinator(error)));
         this.timers = new KeyedTimers(turn.timers(), turn::pausedMs, this::due);
-        this.heap = new MachineHeap(
-                machine, environment.table().environment().budget().open(kind.stateKind()));
+        this.heap = new MachineHeap(machine, environment.logs().budget().open(kind.stateKind()));
     }
 
     Partition partition() {
@@ -102,7 +100,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
     void load() {
         environment.metrics().begun();
         beganMs = turn.nowMs();
-        new LogReplay<>(kind, environment.table(), partition, this).next(turn);
+        new LogReplay<>(kind, environment.logs(), partition, this).next(turn);
     }
 
     @Override
@@ -371,18 +369,18 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
 
     @Override
     public void deleteRecordsBefore(long offset) {
-        PartitionTable table = environment.table();
-        table.shard().sendEvenIfFull(later -> {
+        ShardLogs logs = environment.logs();
+        logs.shard().sendEvenIfFull(later -> {
             if (stage == CoordinatorStage.ACTIVE && offset > partition.log().logStartOffset()) {
-                table.failures().guarded(partition, later, () -> partition.log().advanceLogStartOffset(offset));
-                table.touch(partition, later);
+                logs.failures().guarded(partition, later, () -> partition.log().advanceLogStartOffset(offset));
+                logs.burst().touch(partition, later);
             }
         });
     }
 
     @Override
     public void tell(C command) {
-        environment.table().shard().sendEvenIfFull(later -> submit(command, CoordinatorReply.ignored()));
+        environment.logs().shard().sendEvenIfFull(later -> submit(command, CoordinatorReply.ignored()));
     }
 
     private void park(String waiterKey, CoordinatorReply<R> reply) {

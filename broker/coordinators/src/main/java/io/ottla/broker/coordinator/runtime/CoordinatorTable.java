@@ -1,7 +1,6 @@
 package io.ottla.broker.coordinator.runtime;
 
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.PartitionWatcher;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.shard.ShardMessage;
@@ -29,16 +28,16 @@ final class CoordinatorTable<C, E extends CoordinatorEvent, R> implements Partit
     private static final long CENSUS_INTERVAL_MS = 30_000;
 
     private final CoordinatorKind<C, E, R> kind;
-    private final PartitionTable table;
+    private final ShardLogs logs;
     private final CoordinatorMetrics metrics;
     private final Map<TopicPartition, Coordinator<C, E, R>> coordinators = new TreeMap<>();
     private Optional<ClusterImage> latestImage = Optional.empty();
     private boolean stopped;
     private volatile long strandedKeys;
 
-    CoordinatorTable(CoordinatorKind<C, E, R> kind, PartitionTable table, CoordinatorMetrics metrics) {
+    CoordinatorTable(CoordinatorKind<C, E, R> kind, ShardLogs logs, CoordinatorMetrics metrics) {
         this.kind = kind;
-        this.table = table;
+        this.logs = logs;
         this.metrics = metrics;
     }
 
@@ -74,10 +73,10 @@ final class CoordinatorTable<C, E extends CoordinatorEvent, R> implements Partit
                 stranded += coordinator.strandedKeys(partitions.getAsInt());
             }
             if (left.hasNext()) {
-                table.shard().sendEvenIfFull(this);
+                logs.shard().sendEvenIfFull(this);
                 return;
             }
-            metrics.found(table.shard().index(), counts);
+            metrics.found(logs.shard().index(), counts);
             strandedKeys = stranded;
             if (!stopped) {
                 beginCensus(partitions, turn);
@@ -147,7 +146,7 @@ final class CoordinatorTable<C, E extends CoordinatorEvent, R> implements Partit
 
     private void begin(Partition partition, ShardTurn turn) {
         Coordinator<C, E, R> coordinator = new Coordinator<>(
-                kind, partition, turn, new Coordinator.Environment<>(table, () -> latestImage, this::broken, metrics));
+                kind, partition, turn, new Coordinator.Environment<>(logs, () -> latestImage, this::broken, metrics));
         coordinators.put(partition.name(), coordinator);
         coordinator.load();
     }
@@ -155,13 +154,13 @@ final class CoordinatorTable<C, E extends CoordinatorEvent, R> implements Partit
     /** Replaces a broken coordinator. The shard finishes its current work before it starts the new coordinator. */
     private void broken(Coordinator<C, E, R> coordinator, ErrorCode told) {
         drop(coordinator, told);
-        table.shard().sendEvenIfFull(turn -> {
+        logs.shard().sendEvenIfFull(turn -> {
             Partition partition = coordinator.partition();
-            if (table.online(partition.name()) == partition) {
+            if (partition.isOnline()) {
                 // The new coordinator must also read the records that wait for a slow disk.
-                table.failures().guarded(partition, turn, () -> table.writes().writeNow(partition, turn));
+                logs.failures().guarded(partition, turn, () -> logs.writes().writeNow(partition, turn));
             }
-            if (table.online(partition.name()) == partition) {
+            if (partition.isOnline()) {
                 led(partition, turn);
             }
         });

@@ -3,7 +3,6 @@ package io.ottla.broker.coordinator.runtime;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardMessage;
@@ -43,8 +42,8 @@ public final class Coordinators<C, E extends CoordinatorEvent, R> {
         this.views = service.views();
         this.shards = service.partitions().shards();
         for (Shard shard : shards) {
-            CoordinatorTable<C, E, R> table =
-                    new CoordinatorTable<>(kind, service.partitions().tableOf(shard), metrics);
+            CoordinatorTable<C, E, R> table = new CoordinatorTable<>(
+                    kind, ShardLogs.of(service.partitions().wiringOf(shard)), metrics);
             tables.add(table);
             shard.sendEvenIfFull(turn -> table.beginCensus(this::partitionCount, turn));
         }
@@ -182,13 +181,13 @@ public final class Coordinators<C, E extends CoordinatorEvent, R> {
      * @param whenOver is told whether the whole log was read
      */
     public void readLog(int partition, Consumer<E> events, Consumer<Boolean> whenOver) {
-        PartitionTable table = service.partitions().tableOf(nameOf(partition));
-        table.shard().sendEvenIfFull(turn -> {
-            Coordinator<C, E, R> coordinator = tables.get(table.shard().index()).find(nameOf(partition));
+        ShardLogs logs = ShardLogs.of(service.partitions().wiringOf(nameOf(partition)));
+        logs.shard().sendEvenIfFull(turn -> {
+            Coordinator<C, E, R> coordinator = tables.get(logs.shard().index()).find(nameOf(partition));
             if (coordinator == null) {
                 whenOver.accept(false);
             } else {
-                new LogReading<>(events, whenOver).begin(kind, table, coordinator.partition(), turn);
+                new LogReading<>(events, whenOver).begin(kind, logs, coordinator.partition(), turn);
             }
         });
     }

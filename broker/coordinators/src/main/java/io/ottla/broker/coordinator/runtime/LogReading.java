@@ -1,7 +1,6 @@
 package io.ottla.broker.coordinator.runtime;
 
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.shard.Timers;
 import java.util.function.Consumer;
@@ -21,9 +20,9 @@ final class LogReading<E extends CoordinatorEvent> implements LogReplay.Target<E
         this.whenOver = whenOver;
     }
 
-    void begin(CoordinatorKind<?, E, ?> kind, PartitionTable table, Partition partition, ShardTurn turn) {
+    void begin(CoordinatorKind<?, E, ?> kind, ShardLogs logs, Partition partition, ShardTurn turn) {
         deadline = turn.timers().at(turn.nowMs() + kind.commitTimeoutMs(), nowMs -> end(false));
-        new LogReplay<>(kind, table, partition, this).next(turn);
+        new LogReplay<>(kind, logs, partition, this).next(turn);
     }
 
     @Override

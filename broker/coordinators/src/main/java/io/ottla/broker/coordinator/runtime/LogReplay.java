@@ -1,7 +1,6 @@
 package io.ottla.broker.coordinator.runtime;
 
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.WaitingReader;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.disk.Sectors;
@@ -32,7 +31,7 @@ final class LogReplay<E extends CoordinatorEvent> {
     private static final long PAUSE_MS = 1_000;
 
     private final CoordinatorKind<?, E, ?> kind;
-    private final PartitionTable table;
+    private final ShardLogs logs;
     private final Partition partition;
     private final Target<E> target;
     private long nextOffset;
@@ -53,9 +52,9 @@ final class LogReplay<E extends CoordinatorEvent> {
         void unreadable(Throwable cause);
     }
 
-    LogReplay(CoordinatorKind<?, E, ?> kind, PartitionTable table, Partition partition, Target<E> target) {
+    LogReplay(CoordinatorKind<?, E, ?> kind, ShardLogs logs, Partition partition, Target<E> target) {
         this.kind = kind;
-        this.table = table;
+        this.logs = logs;
         this.partition = partition;
         this.target = target;
         this.nextOffset = partition.log().logStartOffset();
@@ -67,19 +66,19 @@ final class LogReplay<E extends CoordinatorEvent> {
             return;
         }
         if (partition.leadership().replicated() || hadReadError) {
-            table.read(partition.name(), nextOffset, PIECE_BYTES, turn, new CheckedReader(turn));
+            logs.coldReads().read(partition.name(), nextOffset, PIECE_BYTES, turn, new CheckedReader(turn));
         } else {
             readNext(PIECE_BYTES, turn);
         }
     }
 
     private void tryLater(ShardTurn turn) {
-        turn.timers().at(turn.nowMs() + PAUSE_MS, nowMs -> table.shard().sendEvenIfFull(this::next));
+        turn.timers().at(turn.nowMs() + PAUSE_MS, nowMs -> logs.shard().sendEvenIfFull(this::next));
     }
 
     private void readNext(int maxBytes, ShardTurn turn) {
-        Optional<ReadResult> found = table.failures().guarded(partition, turn, () -> find(maxBytes), Optional::empty);
-        if (found.isEmpty() && table.online(partition.name()) == partition) {
+        Optional<ReadResult> found = logs.failures().guarded(partition, turn, () -> find(maxBytes), Optional::empty);
+        if (found.isEmpty() && partition.isOnline()) {
             // The read failed, but the partition is still online: a read error, or too many open files.
             tryLater(turn);
         }
@@ -132,8 +131,8 @@ final class LogReplay<E extends CoordinatorEvent> {
             return;
         }
         Reading<E> reading = new Reading<>(slice, nextOffset, this);
-        table.disk()
-                .submit(reading, failure -> table.shard().sendEvenIfFull(later -> arrived(reading, failure, later)));
+        logs.diskThreads()
+                .submit(reading, failure -> logs.shard().sendEvenIfFull(later -> arrived(reading, failure, later)));
     }
 
     private void arrived(Reading<E> reading, Optional<Throwable> failure, ShardTurn turn) {
@@ -141,7 +140,7 @@ final class LogReplay<E extends CoordinatorEvent> {
             return;
         }
         if (failure.isPresent() && failure.get() instanceof StorageFailure refused) {
-            table.failures().guarded(partition, turn, () -> {
+            logs.failures().guarded(partition, turn, () -> {
                 throw refused;
             });
         } else if (failure.isPresent()) {
@@ -197,7 +196,7 @@ final class LogReplay<E extends CoordinatorEvent> {
         public void failed(ErrorCode error) {
             if (error == ErrorCode.CORRUPT_MESSAGE && !partition.leadership().replicated()) {
                 // No repair will come. The batch is read alone, since a bad sector may follow it.
-                table.shard().sendEvenIfFull(later -> readNext(1, later));
+                logs.shard().sendEvenIfFull(later -> readNext(1, later));
             } else {
                 tryLater(turn);
             }

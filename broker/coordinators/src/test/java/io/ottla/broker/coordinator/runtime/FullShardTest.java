@@ -82,7 +82,13 @@ class FullShardTest {
     }
 
     private void allowOpenFiles(int most) {
-        diaries.broker.service.partitions().tableOf(shard).environment().files().closeAll();
+        diaries.broker
+                .service
+                .partitions()
+                .wiringOf(shard)
+                .environment()
+                .files()
+                .closeAll();
         diaries.broker.disk.limitOpenFiles(most);
     }
 }

@@ -1,12 +1,13 @@
 package io.ottla.broker.testing.steer;
 
+import io.ottla.broker.data.partition.Burst;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.Moment;
 import io.ottla.storage.compaction.Compaction;
 import io.ottla.storage.compaction.DirtyRange;
+import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.LogConfig;
 import io.ottla.storage.log.compact.CompactionTask;
 import io.ottla.storage.log.partition.PartitionLog;
@@ -26,7 +27,7 @@ enum ForcedCompaction {
     private static final int BUFFER_BYTES = 256 << 10;
 
     /** Returns false if the log cannot be compacted now. */
-    boolean run(PartitionTable table, Partition partition, ShardTurn turn) {
+    boolean run(Burst burst, Disk disk, Partition partition, ShardTurn turn) {
         PartitionLog log = partition.log();
         if (log.logStartOffset() == log.logEndOffset()) {
             return true;
@@ -36,19 +37,14 @@ enum ForcedCompaction {
         }
         log.roll(turn.nowMs());
         log.flushes().flushAll();
-        table.touch(partition, turn);
+        burst.touch(partition, turn);
         Optional<DirtyRange> range = rangeWithoutLag(partition, turn.nowMs());
         if (range.isEmpty()) {
             return false;
         }
         long endOffset = range.get().firstUncleanableOffset();
         var tools = new Compaction.Tools(
-                table.environment().disk(),
-                MAP_BYTES,
-                MAP_LOAD_FACTOR,
-                BUFFER_BYTES,
-                TopicSettings.REPACKED_BYTES_MAX,
-                bytes -> {});
+                disk, MAP_BYTES, MAP_LOAD_FACTOR, BUFFER_BYTES, TopicSettings.REPACKED_BYTES_MAX, bytes -> {});
         // The first pass gives each tombstone its end. The second pass acts as if that time had come.
         long retentionMs = partition.settings().log().compaction().deleteRetentionMs();
         return pass(log, endOffset, tools, turn.nowMs(), 0)

@@ -3,6 +3,7 @@ package io.ottla.broker.testing.steer;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionQuery;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.testing.call.NotYetException;
 import io.ottla.broker.testing.call.Patience;
@@ -31,7 +32,7 @@ record Replicas(Brokers brokers, Patience patience) {
         Map<TopicPartition, Long> ends = awaitCommitted(names);
         onAll(ends.keySet(), (service, partition, turn) -> {
             boolean isDeleted = partition.log().advanceLogStartOffset(ends.get(partition.name()));
-            service.partitions().tableOf(partition.name()).touch(partition, turn);
+            service.partitions().wiringOf(partition.name()).burst().touch(partition, turn);
             service.logStarts().note(partition);
             return doneIf(isDeleted);
         });
@@ -40,10 +41,10 @@ record Replicas(Brokers brokers, Patience patience) {
 
     void compact(List<TopicPartition> names, ForcedCompaction compaction) {
         var unused = awaitCommitted(names);
-        onAll(
-                names,
-                (service, partition, turn) ->
-                        doneIf(compaction.run(service.partitions().tableOf(partition.name()), partition, turn)));
+        onAll(names, (service, partition, turn) -> {
+            ShardWiring wiring = service.partitions().wiringOf(partition.name());
+            return doneIf(compaction.run(wiring.burst(), wiring.environment().disk(), partition, turn));
+        });
     }
 
     /** Returns the present ends of the leaders' logs, as soon as all replicas know them to be committed. */
@@ -62,7 +63,7 @@ record Replicas(Brokers brokers, Patience patience) {
                     && complete.get(partition.name()).contains(self)) {
                 // The leader would tell this only when the follower's fetch has waited in vain for more records.
                 partition.followedTo(end);
-                service.partitions().tableOf(partition.name()).touch(partition, turn);
+                service.partitions().wiringOf(partition.name()).burst().touch(partition, turn);
             }
             return doneIf(partition.highWatermark() >= end);
         });

@@ -4,8 +4,8 @@ import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.HandOvers;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionQuery;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.decide.RemovalGuard;
 import io.ottla.controller.decide.election.LogReport;
@@ -86,11 +86,11 @@ public final class HostedLogs implements LogReporter.Logs {
     }
 
     private LogVerifier verifierOf(Partition partition, ShardTurn turn) {
-        PartitionTable table = partitions.tableOf(partition.name());
-        int index = partitions.shards().indexOf(table.shard());
+        ShardWiring wiring = partitions.wiringOf(partition.name());
+        int index = partitions.shards().indexOf(wiring.shard());
         if (verifiers[index] == null) {
-            verifiers[index] = new LogVerifier(table, views);
-            table.watch(verifiers[index], turn);
+            verifiers[index] = new LogVerifier(wiring.burst(), wiring.coldReads(), views);
+            wiring.table().watch(verifiers[index], turn);
         }
         return verifiers[index];
     }
@@ -115,7 +115,7 @@ public final class HostedLogs implements LogReporter.Logs {
                 return Optional.empty();
             }
             boolean handsOver = state.isHandingOver() && state.leader() == brokerId;
-            HandOvers handOvers = partitions.tableOf(partition.name()).handOvers();
+            HandOvers handOvers = partitions.wiringOf(partition.name()).handOvers();
             if (handsOver && !handOvers.isPaused(partition)) {
                 // The controller would take a report as the end of the hand-over.
                 return Optional.empty();

@@ -1,8 +1,9 @@
 package io.ottla.broker.control.report;
 
+import io.ottla.broker.data.partition.Burst;
 import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.ColdReadGate;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.PartitionWatcher;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.PartitionRegistration;
@@ -23,7 +24,8 @@ final class LogVerifier implements PartitionWatcher {
     private static final int PIECE_BYTES = 1 << 20;
     private static final long PAUSE_MS = 20;
 
-    private final PartitionTable table;
+    private final Burst burst;
+    private final ColdReadGate coldReads;
     private final ClusterViews views;
     private final Map<TopicPartition, Progress> logs = new HashMap<>();
 
@@ -62,8 +64,9 @@ final class LogVerifier implements PartitionWatcher {
         }
     }
 
-    LogVerifier(PartitionTable table, ClusterViews views) {
-        this.table = table;
+    LogVerifier(Burst burst, ColdReadGate coldReads, ClusterViews views) {
+        this.burst = burst;
+        this.coldReads = coldReads;
         this.views = views;
     }
 
@@ -101,7 +104,7 @@ final class LogVerifier implements PartitionWatcher {
         progress.offsetToForce = Math.min(progress.offsetToForce, log.logEndOffset());
         // The leader goes on acknowledging until it is removed, and its disk goes with it.
         progress.partition.flushForLeader(progress.losesLeader);
-        table.touch(progress.partition, turn);
+        burst.touch(progress.partition, turn);
         return log.flushes().demand(progress.offsetToForce);
     }
 
@@ -128,7 +131,7 @@ final class LogVerifier implements PartitionWatcher {
             return;
         }
         long offset = progress.nextOffset();
-        table.coldReads().scrub(progress.partition, offset, PIECE_BYTES, (read, later) -> {
+        coldReads.scrub(progress.partition, offset, PIECE_BYTES, (read, later) -> {
             reading.remove();
             progress.checkedOffset = read.nextOffset();
             progress.checkedBytes += read.readBytes();

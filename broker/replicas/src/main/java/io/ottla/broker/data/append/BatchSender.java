@@ -1,8 +1,8 @@
 package io.ottla.broker.data.append;
 
 import io.ottla.broker.data.partition.AppendReply;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
@@ -42,11 +42,12 @@ public record BatchSender(int nodeId, Partitions partitions, Optional<Remote> re
     /** @param then gets {@link ErrorCode#NONE} when all in-sync replicas have the batch */
     public void send(Target to, ByteBuffer batch, Consumer<ErrorCode> then) {
         if (to.leaderId() == nodeId) {
-            PartitionTable table = partitions.tableOf(to.partition());
+            ShardWiring wiring = partitions.wiringOf(to.partition());
             OwnReply reply =
                     new OwnReply(counting(to.partition().topic(), batch).andThen(then));
-            table.shard()
-                    .sendEvenIfFull(turn -> table.append(to.partition(), to.topicId(), batch, ACKS_ALL, turn, reply));
+            wiring.shard()
+                    .sendEvenIfFull(turn ->
+                            wiring.appends().append(to.partition(), to.topicId(), batch, ACKS_ALL, turn, reply));
             return;
         }
         Optional<PeerAddress> leader =

@@ -1,7 +1,7 @@
 package io.ottla.broker.data.cleaner;
 
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.shard.Shard;
 import io.ottla.controller.configdef.BrokerConfigs;
@@ -59,13 +59,13 @@ public final class LogCleaner {
      * @param onProgress called on the shard when a log has been compacted further
      */
     public void start(
-            PartitionTable table,
+            ShardWiring wiring,
             Predicate<Partition> paused,
             BiConsumer<Partition, Runnable> storing,
             Runnable onProgress) {
-        ShardCleaner cleaner = new ShardCleaner(table, this, paused, storing, onProgress);
+        ShardCleaner cleaner = new ShardCleaner(wiring, this, paused, storing, onProgress);
         cleaners.add(cleaner);
-        table.shard().send(cleaner::start);
+        wiring.shard().send(cleaner::start);
     }
 
     /** Stops the cleaner of {@code shard}, and cancels its running compaction. Called on that shard. */

@@ -1,6 +1,7 @@
 package io.ottla.broker.data.cleaner;
 
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
@@ -21,9 +22,9 @@ public final class LoneDamage {
     }
 
     /** Notes the present and the later damage of a shard's logs. Called on that shard. */
-    public void watch(PartitionTable table, ShardTurn turn) {
+    public void watch(PartitionTable table, PartitionFailures failures, ShardTurn turn) {
         table.allUnsorted().forEach(partition -> look(table, partition.name(), turn));
-        table.failures().onDamage((partition, later) -> {
+        failures.onDamage((partition, later) -> {
             if (!damage.containsKey(partition.name())) {
                 look(table, partition.name(), later);
             }

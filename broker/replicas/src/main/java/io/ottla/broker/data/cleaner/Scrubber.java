@@ -1,8 +1,8 @@
 package io.ottla.broker.data.cleaner;
 
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
@@ -14,6 +14,7 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.job.DiskJob;
 import io.ottla.storage.job.JobKind;
 import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.log.partition.PartitionLog;
 import java.nio.file.Path;
 import java.util.NavigableMap;
@@ -106,11 +107,11 @@ public final class Scrubber {
     }
 
     private void onDisk(Consumer<Disk> work, Consumer<ShardTurn> then) {
-        PartitionTable table = partitions.tableOf(partitions.shards().getFirst());
+        ShardWiring wiring = partitions.wiringOf(partitions.shards().getFirst());
         on(
-                table.shard(),
-                turn -> table.disk()
-                        .submit(() -> work.accept(table.environment().disk()), failure -> on(table.shard(), then)));
+                wiring.shard(),
+                turn -> wiring.diskThreads()
+                        .submit(() -> work.accept(wiring.environment().disk()), failure -> on(wiring.shard(), then)));
     }
 
     private void listLater(long pauseMs, ShardTurn turn) {
@@ -178,8 +179,8 @@ public final class Scrubber {
 
     private void checkPiece(ShardTurn turn) {
         TopicPartition name = ends.firstKey();
-        PartitionTable table = partitions.tableOf(name);
-        Partition partition = table.online(name);
+        ShardWiring wiring = partitions.wiringOf(name);
+        Partition partition = wiring.table().online(name);
         OptionalLong start = partition == null ? OptionalLong.empty() : startOfPiece(partition.log());
         if (start.isEmpty()) {
             ends.remove(name);
@@ -188,12 +189,12 @@ public final class Scrubber {
             next(turn);
             return;
         }
-        if (!jobOf(partition.log(), table).mayRun(spentMs)) {
+        if (!jobOf(partition.log(), wiring.environment()).mayRun(spentMs)) {
             pause(0, turn);
             return;
         }
         long begunMs = turn.steadyMs();
-        table.coldReads().scrub(partition, start.getAsLong(), PIECE_BYTES, (read, later) -> {
+        wiring.coldReads().scrub(partition, start.getAsLong(), PIECE_BYTES, (read, later) -> {
             position = new ScrubPosition(position.roundMs(), name, read.nextOffset());
             boolean isChecked =
                     read.nextOffset() > start.getAsLong() || read.damage().isPresent();
@@ -204,9 +205,9 @@ public final class Scrubber {
         });
     }
 
-    private DiskJob jobOf(PartitionLog log, PartitionTable table) {
+    private DiskJob jobOf(PartitionLog log, LogEnvironment environment) {
         if (job == null) {
-            table.environment()
+            environment
                     .jobs()
                     .throttle(JobKind.SCRUB, Math.max(BYTES_PER_SECOND_MIN, 2_000.0 * roundBytes / intervalMs));
             job = log.openJob(JobKind.SCRUB);

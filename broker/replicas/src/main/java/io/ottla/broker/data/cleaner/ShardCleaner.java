@@ -1,8 +1,14 @@
 package io.ottla.broker.data.cleaner;
 
+import io.ottla.broker.data.partition.Burst;
+import io.ottla.broker.data.partition.DirtyCheckpoints;
+import io.ottla.broker.data.partition.FolderPaces;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.ReplicatedPartitions;
+import io.ottla.broker.data.partition.RetentionSteps;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
@@ -13,6 +19,7 @@ import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.job.DiskJob;
 import io.ottla.storage.job.JobKind;
 import io.ottla.storage.log.compact.CompactionTask;
+import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.segment.CorruptLogException;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +51,12 @@ final class ShardCleaner {
     private static final long NO_SLOW_DISK = Long.MAX_VALUE;
 
     private final PartitionTable table;
+    private final PartitionFailures failures;
+    private final Burst burst;
+    private final FolderPaces paces;
+    private final RetentionSteps retention;
+    private final DirtyCheckpoints dirtyCheckpoints;
+    private final LogEnvironment environment;
     private final Predicate<Partition> paused;
     private final BiConsumer<Partition, Runnable> storing;
     private final LogCleaner common;
@@ -86,12 +99,18 @@ final class ShardCleaner {
      *     partition has gone offline or was removed
      */
     ShardCleaner(
-            PartitionTable table,
+            ShardWiring wiring,
             LogCleaner common,
             Predicate<Partition> paused,
             BiConsumer<Partition, Runnable> storing,
             Runnable onProgress) {
-        this.table = table;
+        this.table = wiring.table();
+        this.failures = wiring.failures();
+        this.burst = wiring.burst();
+        this.paces = wiring.paces();
+        this.retention = wiring.retention();
+        this.dirtyCheckpoints = wiring.dirtyCheckpoints();
+        this.environment = wiring.environment();
         this.common = common;
         this.paused = paused;
         this.storing = storing;
@@ -122,9 +141,7 @@ final class ShardCleaner {
     }
 
     private void applyThrottle() {
-        table.environment()
-                .jobs()
-                .throttle(JobKind.COMPACTION, common.settings().bytesPerSecond());
+        environment.jobs().throttle(JobKind.COMPACTION, common.settings().bytesPerSecond());
     }
 
     Shard shard() {
@@ -159,9 +176,8 @@ final class ShardCleaner {
         List<Choice> due = new ArrayList<>();
         CleanerFigures.Search search = new CleanerFigures.Search();
         List<Partition> compacted = table.compacted();
-        slowSinceMs = compacted.stream().anyMatch(table.writes().paces()::isVerySlow)
-                ? Math.min(slowSinceMs, turn.steadyMs())
-                : NO_SLOW_DISK;
+        slowSinceMs =
+                compacted.stream().anyMatch(paces::isVerySlow) ? Math.min(slowSinceMs, turn.steadyMs()) : NO_SLOW_DISK;
         for (Partition partition : compacted) {
             search.add(partition);
             Optional<DirtyRange> dirty = dirtyRange(partition, turn);
@@ -192,28 +208,27 @@ final class ShardCleaner {
     }
 
     private boolean waitsForDisk(Partition partition, ShardTurn turn) {
-        return table.writes().paces().isVerySlow(partition) && slowSinceMs > turn.steadyMs() - SLOW_DISK_PAUSE_MS;
+        return paces.isVerySlow(partition) && slowSinceMs > turn.steadyMs() - SLOW_DISK_PAUSE_MS;
     }
 
     private Optional<DirtyRange> dirtyRange(Partition partition, ShardTurn turn) {
         return paused.test(partition) || waitsForDisk(partition, turn)
                 ? Optional.empty()
-                : table.failures()
-                        .guarded(
-                                partition,
-                                turn,
-                                () -> {
-                                    rollOnFullDisk(partition, turn);
-                                    return partition.log().compactor().dirtyRange(turn.nowMs());
-                                },
-                                Optional::empty);
+                : failures.guarded(
+                        partition,
+                        turn,
+                        () -> {
+                            rollOnFullDisk(partition, turn);
+                            return partition.log().compactor().dirtyRange(turn.nowMs());
+                        },
+                        Optional::empty);
     }
 
     /** No append would close the active segment. The next search finds it flushed. */
     private void rollOnFullDisk(Partition partition, ShardTurn turn) {
         if (partition.log().compactor().needsRoll(turn.nowMs())) {
             partition.log().retention().rollIfIdle(turn.nowMs());
-            table.touch(partition, turn);
+            burst.touch(partition, turn);
         }
     }
 
@@ -231,15 +246,14 @@ final class ShardCleaner {
                 .log()
                 .compactor()
                 .keepForReplicas(ReplicatedPartitions.holdOf(partition, common.tombstoneHoldMs(), turn));
-        Optional<CompactionTask> task = table.failures()
-                .guarded(
-                        partition,
-                        turn,
-                        () -> Optional.of(partition
-                                .log()
-                                .compactor()
-                                .begin(choice.get().range(), tools(), job::availableBytes, turn.nowMs())),
-                        Optional::empty);
+        Optional<CompactionTask> task = failures.guarded(
+                partition,
+                turn,
+                () -> Optional.of(partition
+                        .log()
+                        .compactor()
+                        .begin(choice.get().range(), tools(), job::availableBytes, turn.nowMs())),
+                Optional::empty);
         if (task.isPresent()) {
             state = State.COMPACTING;
             compacting = partition;
@@ -272,7 +286,7 @@ final class ShardCleaner {
     private Compaction.Tools tools() {
         CleanerSettings now = common.settings();
         return new Compaction.Tools(
-                table.environment().disk(),
+                environment.disk(),
                 now.mapBytes(),
                 now.mapLoadFactor(),
                 now.bufferBytes(),
@@ -299,15 +313,15 @@ final class ShardCleaner {
         Partition partition = compacting;
         boolean more = false;
         if (failure.isPresent()) {
-            table.failures().failed(partition, failure.get(), turn);
-        } else if (table.online(partition.name()) == partition) {
+            failures.failed(partition, failure.get(), turn);
+        } else if (partition.isOnline()) {
             more = take(partition, task, step, turn);
         }
         if (more && !stopped) {
             submit(task);
             return;
         }
-        if (table.writes().paces().isVerySlow(partition)) {
+        if (paces.isVerySlow(partition)) {
             slowSinceMs = turn.steadyMs();
         }
         end();
@@ -315,21 +329,20 @@ final class ShardCleaner {
     }
 
     private boolean take(Partition partition, CompactionTask task, CompactionTask.Step step, ShardTurn turn) {
-        boolean more = table.failures()
-                .guarded(
-                        partition, turn, () -> partition.log().compactor().take(task, step, turn.nowMs()), () -> false);
+        boolean more = failures.guarded(
+                partition, turn, () -> partition.log().compactor().take(task, step, turn.nowMs()), () -> false);
         if (step instanceof CompactionTask.Step.Done done) {
             figures.compacted(done.count(), turn.steadyMs() - begunMs);
         } else if (step instanceof CompactionTask.Step.Damaged damaged
                 && damaged.damage() instanceof CorruptLogException corrupt
                 && !task.isCancelled()) {
-            table.failures().damaged(partition, corrupt.damage(), turn);
+            failures.damaged(partition, corrupt.damage(), turn);
         }
-        if (!more && table.online(partition.name()) == partition) {
-            table.dirtyCheckpoints().note(partition);
+        if (!more && partition.isOnline()) {
+            dirtyCheckpoints.note(partition);
             onProgress.run();
             // Retention was paused during the compaction.
-            table.failures().guarded(partition, turn, () -> table.applyRetention(partition, turn));
+            failures.guarded(partition, turn, () -> retention.apply(partition, turn));
         }
         return more;
     }

@@ -2,9 +2,9 @@ package io.ottla.broker.data.deadletter;
 
 import io.ottla.broker.data.partition.Arrival;
 import io.ottla.broker.data.partition.Batches;
+import io.ottla.broker.data.partition.ColdReadGate;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.WaitingReader;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.read.AtLeast;
@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * @param onFault gets the description of a fault that may pass
  */
 record Composition(
-        PartitionTable table,
+        ColdReadGate coldReads,
         List<Letter> letters,
         BatchRules rules,
         Destination.Copy copy,
@@ -33,7 +33,7 @@ record Composition(
     void begin(Partition source, ShardTurn turn) {
         long startOffset = Math.max(letters.getFirst().offset(), source.log().logStartOffset());
         if (copy != Destination.Copy.NOTHING && startOffset < source.log().logEndOffset()) {
-            table.read(source.name(), startOffset, LetterBatch.BYTES_MAX, turn, new SourceReader(turn.nowMs()));
+            coldReads.read(source.name(), startOffset, LetterBatch.BYTES_MAX, turn, new SourceReader(turn.nowMs()));
         } else {
             build(letters, Optional.empty(), turn.nowMs());
         }
@@ -44,7 +44,7 @@ record Composition(
             ByteBuffer piece = slice.map(LogSlice::toBuffer).orElse(ByteBuffer.allocate(0));
             onBatch.accept(LetterBatch.of(first, piece, rules, copy, nowMs));
         };
-        table.coldReads().runElsewhere(work, failure -> {
+        coldReads.runElsewhere(work, failure -> {
             slice.ifPresent(LogSlice::release);
             failure.ifPresent(cause -> onFault.accept("their batch cannot be built: " + cause));
         });
@@ -60,12 +60,12 @@ record Composition(
         @Override
         public void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn) {
             // The records were delivered, so they are committed. A new leader's high watermark may not show that yet.
-            Arrival<Batches> batches = table.sources().batchesAt(partition, startOffset, Isolation.LOG_END);
+            Arrival<Batches> batches = coldReads.sources().batchesAt(partition, startOffset, Isolation.LOG_END);
             if (!batches.isReady()) {
                 onFault.accept("their records have not arrived from tiered storage");
             } else if (batches.value().read(maxBytes, AtLeast.ONE_BATCH) instanceof LogSlice slice) {
                 // A letter gets a CRC of its own, which would hide a changed byte.
-                if (table.coldReads().checks().admit(partition, startOffset, slice)) {
+                if (coldReads.checks().admit(partition, startOffset, slice)) {
                     build(letters, Optional.of(slice), nowMs);
                 } else {
                     failed(ErrorCode.KAFKA_STORAGE_ERROR);

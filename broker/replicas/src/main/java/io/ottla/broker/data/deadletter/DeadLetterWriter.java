@@ -2,8 +2,8 @@ package io.ottla.broker.data.deadletter;
 
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
 import java.util.HashMap;
@@ -38,13 +38,18 @@ public final class DeadLetterWriter implements DeadLetters {
     @Override
     public void write(
             String groupId, Partition source, List<DeadLetters.Range> records, ShardTurn turn, DeadLetters.Done done) {
-        PartitionTable table = partitions.tableOf(source.name());
-        OfShard own = shards.get(table.shard().index());
+        ShardWiring wiring = partitions.wiringOf(source.name());
+        OfShard own = shards.get(wiring.shard().index());
         var key = new Outbox.Source(groupId, source, source.leadership().epoch());
         Outbox outbox = own.outboxes().get(key);
         if (outbox == null) {
             outbox = new Outbox(
-                    key, table, views, sender, own.lines(), () -> own.outboxes().remove(key));
+                    key,
+                    wiring,
+                    views,
+                    sender,
+                    own.lines(),
+                    () -> own.outboxes().remove(key));
             own.outboxes().put(key, outbox);
             outbox.begin();
         }

@@ -1,9 +1,11 @@
 package io.ottla.broker.data.deadletter;
 
 import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.data.partition.ColdReadGate;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.LineLimit;
+import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.text.LogText;
@@ -39,7 +41,8 @@ final class Outbox {
             ErrorCode.INVALID_RECORD);
 
     private final Source source;
-    private final PartitionTable table;
+    private final Shard shard;
+    private final ColdReadGate coldReads;
     private final Supplier<ClusterView> views;
     private final LetterSender sender;
     private final LineLimit lines;
@@ -79,13 +82,14 @@ final class Outbox {
     /** @param onEnd called when no letter is left, or the leader epoch is over */
     Outbox(
             Source source,
-            PartitionTable table,
+            ShardWiring wiring,
             Supplier<ClusterView> views,
             LetterSender sender,
             LineLimit lines,
             Runnable onEnd) {
         this.source = source;
-        this.table = table;
+        this.shard = wiring.shard();
+        this.coldReads = wiring.coldReads();
         this.views = views;
         this.sender = sender;
         this.lines = lines;
@@ -110,10 +114,9 @@ final class Outbox {
 
     /** Continues on the shard, unless the leader epoch is over. Called from any thread. */
     private void later(ShardMessage step) {
-        table.shard().sendEvenIfFull(turn -> {
+        shard.sendEvenIfFull(turn -> {
             Partition partition = source.partition();
-            if (table.online(partition.name()) == partition
-                    && partition.checkLeader(source.leaderEpoch()) == ErrorCode.NONE) {
+            if (partition.isOnline() && partition.checkLeader(source.leaderEpoch()) == ErrorCode.NONE) {
                 step.deliver(turn);
             } else {
                 onEnd.run();
@@ -141,7 +144,7 @@ final class Outbox {
                                 error, "setting " + unprepared.configs() + " for " + unprepared.topic(), next)));
             case Destination.Found to ->
                 new Composition(
-                                table,
+                                coldReads,
                                 singleCount > 0 ? List.of(letters.element()) : risingLetters(),
                                 to.rules(),
                                 isFirstBare ? Destination.Copy.NOTHING : to.copy(),

@@ -1,6 +1,6 @@
 package io.ottla.broker.data.fetchsession;
 
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.Gather;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -45,9 +45,9 @@ public sealed interface FetchContext {
      * The alarm that a read must set if it finds a partition {@linkplain FetchedPartition#atEnd at its end}. Null if
      * the fetch has to watch the partition by itself.
      *
-     * @param table the table that owns the partition
+     * @param wiring that of the shard that owns the partition
      */
-    default PartitionAlarm alarmOf(FetchTarget target, PartitionTable table) {
+    default PartitionAlarm alarmOf(FetchTarget target, ShardWiring wiring) {
         return null;
     }
 
@@ -127,8 +127,8 @@ public sealed interface FetchContext {
         }
 
         @Override
-        public PartitionAlarm alarmOf(FetchTarget target, PartitionTable table) {
-            return hasAlarms ? session.alarmOf(target, table) : null;
+        public PartitionAlarm alarmOf(FetchTarget target, ShardWiring wiring) {
+            return hasAlarms ? session.alarmOf(target, wiring) : null;
         }
 
         @Override

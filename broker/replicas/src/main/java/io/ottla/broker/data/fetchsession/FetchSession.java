@@ -1,6 +1,6 @@
 package io.ottla.broker.data.fetchsession;
 
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.Gather;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
@@ -265,14 +265,14 @@ final class FetchSession {
         return asked;
     }
 
-    /** The alarm of a partition, which {@code table} owns. Null if the client has forgotten the partition. */
-    PartitionAlarm alarmOf(FetchTarget target, PartitionTable table) {
+    /** The alarm of a partition, which the shard of {@code wiring} owns. Null if the client has forgotten the partition. */
+    PartitionAlarm alarmOf(FetchTarget target, ShardWiring wiring) {
         Tracked tracked = partitions.get(target);
         if (tracked == null || isClosed) {
             return null;
         }
         if (tracked.alarm == null) {
-            tracked.alarm = new PartitionAlarm(table, target, inbox, privileged);
+            tracked.alarm = new PartitionAlarm(wiring.shard(), wiring.waits(), target, inbox, privileged);
         }
         return tracked.alarm;
     }

@@ -3,8 +3,9 @@ package io.ottla.broker.data.fetchsession;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Leadership;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ProgressWaits;
 import io.ottla.broker.data.wait.Alarms;
+import io.ottla.broker.shard.Shard;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +16,8 @@ import java.util.Map;
  * From then on, it belongs to the partition's shard.
  */
 public final class PartitionAlarm extends Alarms.Alarm {
-    private final PartitionTable table;
+    private final Shard shard;
+    private final ProgressWaits waits;
     private final FetchTarget target;
     private final SessionInbox inbox;
     /** Each change concerns a follower, whose fetches also keep it in sync. */
@@ -32,8 +34,9 @@ public final class PartitionAlarm extends Alarms.Alarm {
 
     private boolean isCancelled;
 
-    PartitionAlarm(PartitionTable table, FetchTarget target, SessionInbox inbox, boolean isOfFollower) {
-        this.table = table;
+    PartitionAlarm(Shard shard, ProgressWaits waits, FetchTarget target, SessionInbox inbox, boolean isOfFollower) {
+        this.shard = shard;
+        this.waits = waits;
         this.target = target;
         this.inbox = inbox;
         this.isOfFollower = isOfFollower;
@@ -53,7 +56,7 @@ public final class PartitionAlarm extends Alarms.Alarm {
         highWatermark = read.bound(Isolation.HIGH_WATERMARK);
         logStartOffset = read.log().logStartOffset();
         logEndOffset = read.log().logEndOffset();
-        table.waits().alarms().set(read.name(), this);
+        waits.alarms().set(read.name(), this);
     }
 
     @Override
@@ -61,7 +64,7 @@ public final class PartitionAlarm extends Alarms.Alarm {
         boolean hasCommitted = partition.bound(Isolation.HIGH_WATERMARK) != highWatermark;
         boolean isOtherwiseSame = partition.log().logStartOffset() == logStartOffset
                 && partition.leadership() == leadership
-                && table.online(partition.name()) == partition;
+                && partition.isOnline();
         boolean isOnlyCommit =
                 hasCommitted && isOtherwiseSame && partition.log().logEndOffset() == logEndOffset;
         if (isOfFollower && isOnlyCommit && !awaitsCommits) {
@@ -75,25 +78,25 @@ public final class PartitionAlarm extends Alarms.Alarm {
             // An idle session must not keep a deleted partition in memory.
             partition = null;
             leadership = null;
-            inbox.add(target, table.shard());
+            inbox.add(target, shard);
         }
         return isConcerned;
     }
 
     /** Ends alarms for good, with one message to each of their shards. Called on the session's shard. */
     static void cancelAll(List<PartitionAlarm> alarms) {
-        Map<PartitionTable, List<PartitionAlarm>> byTable = new LinkedHashMap<>();
+        Map<Shard, List<PartitionAlarm>> byShard = new LinkedHashMap<>();
         for (PartitionAlarm alarm : alarms) {
-            byTable.computeIfAbsent(alarm.table, any -> new ArrayList<>()).add(alarm);
+            byShard.computeIfAbsent(alarm.shard, any -> new ArrayList<>()).add(alarm);
         }
-        byTable.forEach((table, own) -> table.shard().sendEvenIfFull(turn -> own.forEach(PartitionAlarm::cancel)));
+        byShard.forEach((shard, own) -> shard.sendEvenIfFull(turn -> own.forEach(PartitionAlarm::cancel)));
     }
 
     /** A read that waits for the disk may try to set the alarm afterwards. */
     private void cancel() {
         isCancelled = true;
         if (isSet()) {
-            table.waits().alarms().clear(partition.name(), this);
+            waits.alarms().clear(partition.name(), this);
         }
     }
 }

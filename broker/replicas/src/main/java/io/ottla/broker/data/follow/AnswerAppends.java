@@ -1,8 +1,10 @@
 package io.ottla.broker.data.follow;
 
 import io.ottla.broker.data.partition.ArrivalNews;
+import io.ottla.broker.data.partition.Burst;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.PartitionFailures;
+import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.wire.message.FetchResponse.PartitionData;
 import java.nio.ByteBuffer;
@@ -16,7 +18,9 @@ import java.util.function.Predicate;
  * shard serves its other partitions in between. Owned by the shard.
  */
 final class AnswerAppends {
-    private final PartitionTable table;
+    private final Shard shard;
+    private final PartitionFailures failures;
+    private final Burst burst;
     private final GapGate gaps;
     private final RequestCycle request;
     private final Predicate<CopiedPartition> isCurrent;
@@ -26,8 +30,16 @@ final class AnswerAppends {
     /** The last {@code records} of a response, which continue a log that ends at {@code endOffset}. */
     record Piece(CopiedPartition one, PartitionData data, Verdict.Append verdict, ByteBuffer records, long endOffset) {}
 
-    AnswerAppends(PartitionTable table, GapGate gaps, RequestCycle request, Predicate<CopiedPartition> isCurrent) {
-        this.table = table;
+    AnswerAppends(
+            Shard shard,
+            PartitionFailures failures,
+            Burst burst,
+            GapGate gaps,
+            RequestCycle request,
+            Predicate<CopiedPartition> isCurrent) {
+        this.shard = shard;
+        this.failures = failures;
+        this.burst = burst;
         this.gaps = gaps;
         this.request = request;
         this.isCurrent = isCurrent;
@@ -61,7 +73,7 @@ final class AnswerAppends {
             return;
         }
         // A message that is sent before the end of the burst would still belong to it.
-        turn.atEndOfBurst(end -> table.shard().sendEvenIfFull(next -> {
+        turn.atEndOfBurst(end -> shard.sendEvenIfFull(next -> {
             try {
                 appendMore(next);
             } finally {
@@ -85,12 +97,11 @@ final class AnswerAppends {
         CopiedPartition one = piece.one();
         Partition partition = one.partition();
         Verdict.Append verdict = piece.verdict();
-        LogCopier.Staged batches = table.failures()
-                .guarded(
-                        partition,
-                        turn,
-                        () -> stage(piece, turn),
-                        () -> LogCopier.Staged.until(partition.log().logEndOffset(), Fault.Plain.DISK_REFUSED));
+        LogCopier.Staged batches = failures.guarded(
+                partition,
+                turn,
+                () -> stage(piece, turn),
+                () -> LogCopier.Staged.until(partition.log().logEndOffset(), Fault.Plain.DISK_REFUSED));
         one.staged(batches);
         if (!isCurrent.test(one)) {
             return;
@@ -103,7 +114,7 @@ final class AnswerAppends {
                         partition.name(),
                         bytes,
                         Math.max(0, verdict.offsets().leaderHighWatermark() - batches.endOffset()));
-        table.touch(partition, turn);
+        burst.touch(partition, turn);
         if (bytes > 0) {
             budget.spendWrite();
         }

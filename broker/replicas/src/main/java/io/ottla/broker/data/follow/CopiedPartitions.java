@@ -1,8 +1,8 @@
 package io.ottla.broker.data.follow;
 
 import io.ottla.broker.data.follow.lane.Lanes;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.shard.Shard;
@@ -30,11 +30,11 @@ public final class CopiedPartitions implements AutoCloseable {
     /** Begins to copy. After a change of leader, a partition is copied from the new leader. */
     public void start(Partitions partitions, RecoveryPoints points, Optional<RemoteRecords> remote) {
         for (Shard shard : partitions.shards()) {
-            PartitionTable table = partitions.tableOf(shard);
+            ShardWiring wiring = partitions.wiringOf(shard);
             Leaders leaders = new LeaderConnections(new AnswersToShard(shard, partitions::burst), lanes, settings);
-            ShardFollower follower = new ShardFollower(table, leaders, settings, points, throttle, remote);
+            ShardFollower follower = new ShardFollower(wiring, leaders, settings, points, throttle, remote);
             followers.add(follower);
-            shard.send(turn -> table.watch(follower, turn));
+            shard.send(turn -> wiring.table().watch(follower, turn));
         }
     }
 

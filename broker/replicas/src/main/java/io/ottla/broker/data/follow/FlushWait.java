@@ -1,6 +1,6 @@
 package io.ottla.broker.data.follow;
 
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardFlushes;
 import io.ottla.broker.shard.ShardTurn;
 
 /**
@@ -11,13 +11,13 @@ final class FlushWait {
     /** The longest time for which one partition's flush holds up the request that all partitions share. */
     static final int TIMEOUT_MS = 100;
 
-    private final PartitionTable table;
+    private final ShardFlushes flushes;
     private final ShardTurn.EndOfBurst wake;
     private boolean hasFlushListener;
     private boolean hasTimer;
 
-    FlushWait(PartitionTable table, ShardTurn.EndOfBurst wake) {
-        this.table = table;
+    FlushWait(ShardFlushes flushes, ShardTurn.EndOfBurst wake) {
+        this.flushes = flushes;
         this.wake = wake;
     }
 
@@ -25,7 +25,7 @@ final class FlushWait {
     void begin(ShardTurn turn) {
         if (!hasFlushListener) {
             hasFlushListener = true;
-            table.afterNextFlush(() -> {
+            flushes.afterNext(() -> {
                 hasFlushListener = false;
                 turn.atEndOfBurst(wake);
             });

@@ -1,14 +1,21 @@
 package io.ottla.broker.data.follow;
 
+import io.ottla.broker.data.partition.Burst;
+import io.ottla.broker.data.partition.DiskWork;
 import io.ottla.broker.data.partition.Leadership;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.PartitionFailures;
+import io.ottla.broker.data.partition.PartitionWrites;
+import io.ottla.broker.data.partition.RetentionSteps;
+import io.ottla.broker.data.partition.ShardWiring;
+import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.cut.CutTask;
 import io.ottla.storage.log.cut.LogCuts;
+import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.segment.BackgroundWrite;
 import java.nio.file.NoSuchFileException;
@@ -32,7 +39,13 @@ final class FollowerCuts {
     private static final Optional<Fault> NO_ROOM = Optional.of(Fault.Plain.NO_ROOM);
     private static final Optional<Fault> NO_FILES = Optional.of(Fault.Plain.NO_FILES);
 
-    private final PartitionTable table;
+    private final Shard shard;
+    private final PartitionFailures failures;
+    private final Burst burst;
+    private final PartitionWrites writes;
+    private final RetentionSteps retention;
+    private final LogEnvironment environment;
+    private final DiskWork diskThreads;
     private final RecoveryPoints points;
     private final KeptRecords kept;
     private final Set<Partition> busy = new HashSet<>();
@@ -44,8 +57,14 @@ final class FollowerCuts {
         void ended(Optional<Fault> fault);
     }
 
-    FollowerCuts(PartitionTable table, RecoveryPoints points, KeptRecords kept) {
-        this.table = table;
+    FollowerCuts(ShardWiring wiring, RecoveryPoints points, KeptRecords kept) {
+        this.shard = wiring.shard();
+        this.failures = wiring.failures();
+        this.burst = wiring.burst();
+        this.writes = wiring.writes();
+        this.retention = wiring.retention();
+        this.environment = wiring.environment();
+        this.diskThreads = wiring.diskThreads();
         this.points = points;
         this.kept = kept;
     }
@@ -58,12 +77,11 @@ final class FollowerCuts {
     void cut(Partition partition, long offset, CutFile.Reason reason, ShardTurn turn, Ended then) {
         PartitionLog log = partition.log();
         Optional<CutTask> task = isAvailable(partition)
-                ? table.failures()
-                        .guardedRead(
-                                partition,
-                                turn,
-                                () -> Optional.of(log.cuts().begin(offset, reason, turn.nowMs())),
-                                error -> Optional.empty())
+                ? failures.guardedRead(
+                        partition,
+                        turn,
+                        () -> Optional.of(log.cuts().begin(offset, reason, turn.nowMs())),
+                        error -> Optional.empty())
                 : Optional.empty();
         if (task.isEmpty()) {
             then.ended(LOG_FAILED);
@@ -80,7 +98,7 @@ final class FollowerCuts {
     }
 
     private boolean isAvailable(Partition partition) {
-        return table.online(partition.name()) == partition && !isBusy(partition);
+        return partition.isOnline() && !isBusy(partition);
     }
 
     private boolean isCurrent(CutTask task, Partition partition, Leadership asked) {
@@ -97,51 +115,49 @@ final class FollowerCuts {
             return;
         }
         Leadership asked = partition.leadership();
-        Disk disk = table.environment().disk();
+        Disk disk = environment.disk();
         busy.add(partition);
-        table.disk()
-                .submit(
-                        () -> task.replay().orElseThrow().run(disk),
-                        failure -> table.shard().sendEvenIfFull(later -> {
-                            busy.remove(partition);
-                            if (isCurrent(task, partition, asked)) {
-                                cut.accept(later);
-                            } else {
-                                then.ended(OUTDATED);
-                            }
-                        }));
+        diskThreads.submit(
+                () -> task.replay().orElseThrow().run(disk),
+                failure -> shard.sendEvenIfFull(later -> {
+                    busy.remove(partition);
+                    if (isCurrent(task, partition, asked)) {
+                        cut.accept(later);
+                    } else {
+                        then.ended(OUTDATED);
+                    }
+                }));
     }
 
     private void save(Partition partition, CutTask task, Ended then) {
         Leadership asked = partition.leadership();
-        Disk disk = table.environment().disk();
+        Disk disk = environment.disk();
         busy.add(partition);
-        table.disk()
-                .submit(
-                        () -> task.run(disk),
-                        failure -> table.shard().sendEvenIfFull(turn -> {
-                            busy.remove(partition);
-                            LogCuts cuts = partition.log().cuts();
-                            if (!isCurrent(task, partition, asked)) {
-                                cuts.cancel(task, turn.nowMs());
-                                then.ended(OUTDATED);
-                                return;
-                            }
-                            Optional<Throwable> refusal = failure.or(() ->
-                                    CutTask.lackOfRoom(disk, partition.log().folder()));
-                            if (refusal.isPresent()) {
-                                cuts.cancel(task, turn.nowMs());
-                                then.ended(faultOf(partition, refusal.get(), turn));
-                            } else {
-                                finish(partition, task, turn, then);
-                            }
-                        }));
+        diskThreads.submit(
+                () -> task.run(disk),
+                failure -> shard.sendEvenIfFull(turn -> {
+                    busy.remove(partition);
+                    LogCuts cuts = partition.log().cuts();
+                    if (!isCurrent(task, partition, asked)) {
+                        cuts.cancel(task, turn.nowMs());
+                        then.ended(OUTDATED);
+                        return;
+                    }
+                    Optional<Throwable> refusal = failure.or(
+                            () -> CutTask.lackOfRoom(disk, partition.log().folder()));
+                    if (refusal.isPresent()) {
+                        cuts.cancel(task, turn.nowMs());
+                        then.ended(faultOf(partition, refusal.get(), turn));
+                    } else {
+                        finish(partition, task, turn, then);
+                    }
+                }));
     }
 
     private Optional<Fault> faultOf(Partition partition, Throwable failure, ShardTurn turn) {
         // The folder of a deleted topic may be gone before the shard hears of it.
         if (!(failure instanceof Shortage) && !(failure.getCause() instanceof NoSuchFileException)) {
-            table.failures().failed(partition, failure, turn);
+            failures.failed(partition, failure, turn);
         }
         return Optional.of(new Fault.NotKept(failure));
     }
@@ -159,7 +175,7 @@ final class FollowerCuts {
     void restart(Partition partition, ShardTurn turn, Runnable work, Ended then) {
         PartitionLog log = partition.log();
         if (isAvailable(partition)
-                && CutTask.lackOfRoom(table.environment().disk(), log.folder()).orElse(null) instanceof Shortage) {
+                && CutTask.lackOfRoom(environment.disk(), log.folder()).orElse(null) instanceof Shortage) {
             change(partition, turn, () -> log.advanceLogStartOffset(log.highWatermark()), fault -> then.ended(NO_ROOM));
         } else if (isAvailable(partition) && log.retention().needsStepsUpTo(log.highWatermark())) {
             change(
@@ -175,7 +191,7 @@ final class FollowerCuts {
     private void shrink(Partition partition, ShardTurn turn) {
         partition.log().compactor().cancel();
         partition.log().advanceLogStartOffset(partition.log().highWatermark());
-        table.applyRetention(partition, turn);
+        retention.apply(partition, turn);
     }
 
     /**
@@ -192,7 +208,7 @@ final class FollowerCuts {
             then.ended(OUTDATED);
             return;
         }
-        if (!table.environment().files().canOpen(partition.log().activeFile().path())) {
+        if (!environment.files().canOpen(partition.log().activeFile().path())) {
             then.ended(NO_FILES);
             return;
         }
@@ -200,7 +216,7 @@ final class FollowerCuts {
         long logStartOffset = partition.log().logStartOffset();
         long highWatermark = partition.log().highWatermark();
         boolean wasDamaged = partition.log().health().isDamaged();
-        table.failures().guarded(partition, turn, work);
+        failures.guarded(partition, turn, work);
         boolean hasNewDamage = !wasDamaged && partition.log().health().isDamaged();
         boolean mustStore = partition.log().recoveryPoint() != recoveryPoint
                 || partition.log().logStartOffset() < logStartOffset
@@ -212,9 +228,9 @@ final class FollowerCuts {
             }
             whenOnDisk.run();
             if (hasNewDamage) {
-                table.failures().announceDamage(partition, later);
+                failures.announceDamage(partition, later);
             }
-            table.touch(partition, later);
+            burst.touch(partition, later);
             if (mustStore) {
                 store(partition, then);
             } else {
@@ -242,13 +258,11 @@ final class FollowerCuts {
             awaitFiles(partition, later, then);
         };
         Optional<BackgroundWrite> sync =
-                table.failures().guarded(partition, turn, () -> nextSync(partition, turn), Optional::empty);
+                failures.guarded(partition, turn, () -> nextSync(partition, turn), Optional::empty);
         if (sync.isPresent()) {
             busy.add(partition);
             // The log finds a failure of the fsync in its next step.
-            table.writes()
-                    .syncersOf(partition)
-                    .submit(sync.get()::run, unused -> table.shard().sendEvenIfFull(goOn::accept));
+            writes.syncersOf(partition).submit(sync.get()::run, unused -> shard.sendEvenIfFull(goOn::accept));
         } else if (isAvailable(partition) && partition.log().cuts().isUnderWay()) {
             busy.add(partition);
             turn.timers().at(turn.nowMs() + SHORTAGE_PAUSE_MS, nowMs -> goOn.accept(turn));

@@ -1,7 +1,6 @@
 package io.ottla.broker.data.follow;
 
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.CutFile;
@@ -23,16 +22,11 @@ final class KeptRecords {
     private static final long COUNT_EVERY_MS = 5_000;
     private static final Logger LOG = LoggerFactory.getLogger(KeptRecords.class);
 
-    private final PartitionTable table;
     private final LineLimit warnings = new LineLimit(
             more -> LOG.warn("{} more partitions have lost committed records. `ottla salvage` lists them", more));
     private final LineLimit notes =
             new LineLimit(more -> LOG.info("{} more partitions have truncated unconfirmed records", more));
     private final Map<Partition, KeptOffsets> counts = new ConcurrentHashMap<>();
-
-    KeptRecords(PartitionTable table) {
-        this.table = table;
-    }
 
     /** The partitions with records that their leaders lacked, by the last count. Safe from any thread. */
     Stream<KeptOffsets> byPartition() {
@@ -60,7 +54,7 @@ final class KeptRecords {
     private void countLater(Partition partition, ShardTurn turn) {
         turn.timers().at(turn.nowMs() + COUNT_EVERY_MS, nowMs -> {
             List<CutFile> files = partition.log().cuts().files();
-            if (table.online(partition.name()) != partition || files.isEmpty()) {
+            if (!partition.isOnline() || files.isEmpty()) {
                 counts.remove(partition);
             } else {
                 counts.put(partition, offsetsIn(files.stream(), partition));

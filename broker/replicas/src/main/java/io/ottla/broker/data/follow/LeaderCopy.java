@@ -1,7 +1,7 @@
 package io.ottla.broker.data.follow;
 
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.ShardTurn;
 
 /**
@@ -27,7 +27,7 @@ final class LeaderCopy {
 
     LeaderCopy(
             int leader,
-            PartitionTable table,
+            ShardWiring wiring,
             Leaders leaders,
             FollowSettings settings,
             CopyThrottle throttle,
@@ -35,9 +35,9 @@ final class LeaderCopy {
         Leaders apart = leaders.forCatchUp();
         this.owner = owner;
         this.throttle = throttle;
-        this.fresh = new LeaderFetcher(leader, table, leaders, settings, owner.newRepair(leader, leaders), this);
-        this.catchUp = new LeaderFetcher(leader, table, apart, settings, owner.newRepair(leader, apart), this);
-        this.backlogs = new Backlogs(table.shard(), catchUp, throttle, settings);
+        this.fresh = new LeaderFetcher(leader, wiring, leaders, settings, owner.newRepair(leader, leaders), this);
+        this.catchUp = new LeaderFetcher(leader, wiring, apart, settings, owner.newRepair(leader, apart), this);
+        this.backlogs = new Backlogs(wiring.shard(), catchUp, throttle, settings);
         this.logStarts = new LogStartChecks(leader, leaders, (replica, turn) -> {
             fresh.followLogStart(replica, turn);
             catchUp.followLogStart(replica, turn);

@@ -1,7 +1,13 @@
 package io.ottla.broker.data.follow;
 
+import io.ottla.broker.data.partition.DirtyCheckpoints;
+import io.ottla.broker.data.partition.FolderPaces;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.PartitionFailures;
+import io.ottla.broker.data.partition.ProgressWaits;
+import io.ottla.broker.data.partition.RetentionSteps;
+import io.ottla.broker.data.partition.ShardFlushes;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.shard.ShardTurn;
@@ -45,7 +51,12 @@ final class LeaderFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderFetcher.class);
 
     private final int leader;
-    private final PartitionTable table;
+    private final PartitionFailures failures;
+    private final FolderPaces paces;
+    private final ShardFlushes flushes;
+    private final RetentionSteps retention;
+    private final ProgressWaits waits;
+    private final DirtyCheckpoints dirtyCheckpoints;
     private final Leaders leaders;
     private final FollowSettings settings;
     private final LogRepair repair;
@@ -70,20 +81,26 @@ final class LeaderFetcher {
 
     LeaderFetcher(
             int leader,
-            PartitionTable table,
+            ShardWiring wiring,
             Leaders leaders,
             FollowSettings settings,
             LogRepair repair,
             LeaderCopy owner) {
         this.leader = leader;
-        this.table = table;
+        this.failures = wiring.failures();
+        this.paces = wiring.paces();
+        this.flushes = wiring.flushes();
+        this.retention = wiring.retention();
+        this.waits = wiring.waits();
+        this.dirtyCheckpoints = wiring.dirtyCheckpoints();
         this.leaders = leaders;
         this.settings = settings;
         this.repair = repair;
-        this.session = new LeaderSession(settings, table::expectsConsumers);
+        this.session = new LeaderSession(settings, wiring.expectsConsumers());
         this.owner = owner;
-        this.appends = new AnswerAppends(table, repair.gaps(), request, this::isCurrent);
-        this.flushWait = new FlushWait(table, this::goOn);
+        this.appends =
+                new AnswerAppends(wiring.shard(), failures, wiring.burst(), repair.gaps(), request, this::isCurrent);
+        this.flushWait = new FlushWait(flushes, this::goOn);
     }
 
     void add(CopiedPartition replica, ShardTurn turn) {
@@ -120,13 +137,13 @@ final class LeaderFetcher {
         boolean awaitsCut = repair.isBusy(replica.partition())
                 || replica.partition().log().writes().isUnderWay();
         if (awaitsCut || replica.partition().awaitsFlush()) {
-            boolean lacksRoom = !awaitsCut && table.isFlushPostponed(replica.partition());
+            boolean lacksRoom = !awaitsCut && flushes.isPostponed(replica.partition());
             if (lacksRoom) {
                 replica.partition().noteNoRoom();
             }
             int pauseMs = awaitsCut || lacksRoom
                     ? SLOW_DISK_PAUSE_MS
-                    : table.writes().paces().isSlow(replica.partition()) ? WRITE_PAUSE_MS : 1;
+                    : paces.isSlow(replica.partition()) ? WRITE_PAUSE_MS : 1;
             pause(replica, new FollowState.AwaitingDisk(pauseMs), turn);
             return;
         }
@@ -235,7 +252,7 @@ final class LeaderFetcher {
         boolean awaitsFlush = false;
         for (CopiedPartition replica : appending) {
             if (replica.partition().log().writes().borrowsBuffers()) {
-                // The table writes the staged records at the end of this burst. This method runs again after that.
+                // The staged records are written at the end of this burst. This method runs again after that.
                 turn.atEndOfBurst(this::goOn);
                 return;
             }
@@ -290,8 +307,8 @@ final class LeaderFetcher {
      */
     private boolean isFlushedSoon(CopiedPartition replica) {
         return replica.partition().awaitsFlush()
-                && !table.isFlushPostponed(replica.partition())
-                && !table.writes().paces().isSlow(replica.partition());
+                && !flushes.isPostponed(replica.partition())
+                && !paces.isSlow(replica.partition());
     }
 
     /** Ends {@link FollowState.Appending}: commits, and chooses the partition's next state. */
@@ -301,17 +318,13 @@ final class LeaderFetcher {
             return;
         }
         long startOffset = replica.partition().log().logStartOffset();
-        Optional<Fault> fault = table.failures()
-                .guarded(
-                        replica.partition(),
-                        turn,
-                        () -> replica.settle(table.dirtyCheckpoints(), turn.steadyMs()),
-                        () -> LOG_FAILED);
+        Optional<Fault> fault = failures.guarded(
+                replica.partition(), turn, () -> replica.settle(dirtyCheckpoints, turn.steadyMs()), () -> LOG_FAILED);
         if (replica.partition().log().logStartOffset() > startOffset) {
             deleteBeforeStart(replica, turn);
         }
         // Consumers on this broker may wait for the new high watermark or log start.
-        table.waits().changed(replica.partition().name(), turn);
+        waits.changed(replica.partition().name(), turn);
         if (!isCurrent(replica)) {
             return;
         }
@@ -335,9 +348,9 @@ final class LeaderFetcher {
         if (!isCurrent(replica) || partition.log().hasStaged() || replica.state() instanceof FollowState.Repairing) {
             return;
         }
-        table.failures().guarded(partition, turn, replica::followLogStart);
+        failures.guarded(partition, turn, replica::followLogStart);
         deleteBeforeStart(replica, turn);
-        table.waits().changed(partition.name(), turn);
+        waits.changed(partition.name(), turn);
         if (replica.state() instanceof FollowState.Fetching) {
             session.include(replica);
             turn.atEndOfBurst(this::goOn);
@@ -358,7 +371,7 @@ final class LeaderFetcher {
         Partition partition = replica.partition();
         turn.timers().at(turn.nowMs(), nowMs -> {
             if (isCurrent(replica) && partition.log().retention().hasSegmentBeforeStart()) {
-                table.failures().guarded(partition, turn, () -> table.applyRetentionSoon(partition, turn));
+                failures.guarded(partition, turn, () -> retention.applySoon(partition, turn));
             }
         });
     }
@@ -483,7 +496,7 @@ final class LeaderFetcher {
         }
         if (fault.equals(new Fault.Refused(ErrorCode.KAFKA_STORAGE_ERROR))
                 && !replica.partition().leadership().inSync()) {
-            table.failures().copyStalled(replica.partition());
+            failures.copyStalled(replica.partition());
         }
         if (fault instanceof Fault.Impossible) {
             leaders.refused(leader, "for " + replica.partition() + ", " + fault.why());

@@ -3,8 +3,11 @@ package io.ottla.broker.data.follow;
 import io.ottla.broker.data.partition.LeadGate;
 import io.ottla.broker.data.partition.Leadership;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionFailures;
+import io.ottla.broker.data.partition.PartitionLifecycle;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.PartitionWatcher;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.configdef.Fork;
@@ -20,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +40,9 @@ public final class ReversalCuts implements LeadGate, PartitionWatcher {
     private static final int RETRY_MS = 500;
 
     private final PartitionTable table;
-    private final RecoveryPoints points;
+    private final PartitionFailures failures;
+    private final PartitionLifecycle lifecycle;
+    private final Supplier<FollowerCuts> newCuts;
     private final BiConsumer<TopicPartition, Uuid> leadAgain;
     private final BiConsumer<TopicPartition, Path> noteFile;
     /** For each log, the first epoch of the last reversal that it was checked for. */
@@ -50,19 +56,21 @@ public final class ReversalCuts implements LeadGate, PartitionWatcher {
      * @param noteFile is told one file of each log that has files of this or an earlier reversal
      */
     public ReversalCuts(
-            PartitionTable table,
+            ShardWiring wiring,
             RecoveryPoints points,
             BiConsumer<TopicPartition, Uuid> leadAgain,
             BiConsumer<TopicPartition, Path> noteFile) {
-        this.table = table;
-        this.points = points;
+        this.table = wiring.table();
+        this.failures = wiring.failures();
+        this.lifecycle = wiring.lifecycle();
+        this.newCuts = () -> new FollowerCuts(wiring, points, new KeptRecords());
         this.leadAgain = leadAgain;
         this.noteFile = noteFile;
     }
 
     /** Call this before the first log opens. */
     public void start(ShardTurn turn) {
-        table.lifecycle().leadThrough(this);
+        lifecycle.leadThrough(this);
         table.watch(this, turn);
     }
 
@@ -127,7 +135,7 @@ public final class ReversalCuts implements LeadGate, PartitionWatcher {
 
     /** The cut of one log, which is tried until it succeeds. */
     private final class Cut {
-        private final FollowerCuts cuts = new FollowerCuts(table, points, new KeptRecords(table));
+        private final FollowerCuts cuts = newCuts.get();
         private final long forkOffset;
         private final boolean mayHaveGap;
         private boolean hasBegun;
@@ -142,8 +150,7 @@ public final class ReversalCuts implements LeadGate, PartitionWatcher {
             if (isStopped || due.get(partition.name()) != this) {
                 return;
             }
-            table.failures()
-                    .guardedRead(
+            failures.guardedRead(
                             partition,
                             turn,
                             () -> OptionalLong.of(offsetIn(partition.log())),

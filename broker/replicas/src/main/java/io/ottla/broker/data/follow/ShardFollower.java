@@ -2,8 +2,9 @@ package io.ottla.broker.data.follow;
 
 import io.ottla.broker.data.partition.Leadership;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.data.partition.PartitionWatcher;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,9 +23,8 @@ import org.slf4j.LoggerFactory;
 public final class ShardFollower implements PartitionWatcher {
     private static final Logger LOG = LoggerFactory.getLogger(ShardFollower.class);
 
-    private final PartitionTable table;
-    private final Leaders leaders;
-    private final FollowSettings settings;
+    private final PartitionFailures failures;
+    private final Function<Integer, LeaderCopy> newCopy;
     private final KeptRecords kept;
     private final FollowerCuts cuts;
     private final CopyThrottle throttle;
@@ -45,17 +46,16 @@ public final class ShardFollower implements PartitionWatcher {
     }
 
     ShardFollower(
-            PartitionTable table,
+            ShardWiring wiring,
             Leaders leaders,
             FollowSettings settings,
             RecoveryPoints points,
             CopyThrottle throttle,
             Optional<RemoteRecords> remote) {
-        this.table = table;
-        this.leaders = leaders;
-        this.settings = settings;
-        this.kept = new KeptRecords(table);
-        this.cuts = new FollowerCuts(table, points, kept);
+        this.failures = wiring.failures();
+        this.newCopy = leader -> new LeaderCopy(leader, wiring, leaders, settings, throttle, this);
+        this.kept = new KeptRecords();
+        this.cuts = new FollowerCuts(wiring, points, kept);
         this.throttle = throttle;
         this.remote = remote;
     }
@@ -79,7 +79,7 @@ public final class ShardFollower implements PartitionWatcher {
         stopCopying(partition.name());
         if (!partition.leadership().leads() && now.leader() >= 0 && !held.contains(partition.name())) {
             followed.put(partition.name(), now);
-            copies.computeIfAbsent(now.leader(), this::newCopy).add(partition, permit, turn);
+            copies.computeIfAbsent(now.leader(), newCopy).add(partition, permit, turn);
         }
         PartitionLog log = partition.log();
         long epochStartOffset = partition.epochStartOffset();
@@ -88,8 +88,8 @@ public final class ShardFollower implements PartitionWatcher {
                         || log.compactor().marks().reachBeyond(log.logEndOffset()))) {
             // A failure would take the log offline, while the other watchers have yet to hear of it.
             turn.atEndOfBurst(later -> {
-                if (table.online(partition.name()) == partition) {
-                    table.failures().guarded(partition, later, () -> endCopyAt(epochStartOffset, partition));
+                if (partition.isOnline()) {
+                    failures.guarded(partition, later, () -> endCopyAt(epochStartOffset, partition));
                 }
             });
         }
@@ -112,13 +112,9 @@ public final class ShardFollower implements PartitionWatcher {
         partition.log().cuts().giveUpCopy();
     }
 
-    private LeaderCopy newCopy(int leader) {
-        return new LeaderCopy(leader, table, leaders, settings, throttle, this);
-    }
-
     /** @param way the connections that the repair may use */
     LogRepair newRepair(int leader, Leaders way) {
-        return new LogRepair(leader, table.failures(), way, cuts, gaps, remote);
+        return new LogRepair(leader, failures, way, cuts, gaps, remote);
     }
 
     /** True if a fetcher may log that it cannot copy a partition. All leaders share one limit, since they may be many. */
@@ -170,7 +166,7 @@ public final class ShardFollower implements PartitionWatcher {
 
     /** Fetches from the log's end at once. A rebuild passes on the permit that it has earned from the same leader. */
     public void resume(Partition partition, GapPermit permit, ShardTurn turn) {
-        if (table.online(partition.name()) == partition) {
+        if (partition.isOnline()) {
             stopCopying(partition.name());
             follow(partition, permit, turn);
         }
@@ -187,7 +183,7 @@ public final class ShardFollower implements PartitionWatcher {
 
     /** Copies a partition again after {@link #hold}. */
     public void release(Partition partition, ShardTurn turn) {
-        if (table.online(partition.name()) == partition && held.remove(partition.name())) {
+        if (partition.isOnline() && held.remove(partition.name())) {
             led(partition, turn);
         }
     }

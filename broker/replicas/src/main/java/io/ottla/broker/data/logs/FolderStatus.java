@@ -3,8 +3,8 @@ package io.ottla.broker.data.logs;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.OpeningFailure;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.controller.decide.TopicNames;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
@@ -94,16 +94,16 @@ final class FolderStatus {
 
     /** Tells the partition's shard that its log cannot be opened. */
     void openingFailed(TopicPartition name) {
-        PartitionTable table = partitions.tableOf(name);
-        table.shard().sendEvenIfFull(turn -> table.lifecycle().openingFailed(name, turn));
+        ShardWiring wiring = partitions.wiringOf(name);
+        wiring.shard().sendEvenIfFull(turn -> wiring.lifecycle().openingFailed(name));
     }
 
     /** As the other method, for a reason that the state of the log directories does not show. */
     void openingFailed(TopicPartition name, OpeningFailure failure) {
-        PartitionTable table = partitions.tableOf(name);
-        table.shard().sendEvenIfFull(turn -> {
-            table.lifecycle().openingFailed(name, turn);
-            table.failures().notOpened(name, failure);
+        ShardWiring wiring = partitions.wiringOf(name);
+        wiring.shard().sendEvenIfFull(turn -> {
+            wiring.lifecycle().openingFailed(name);
+            wiring.failures().notOpened(name, failure);
         });
     }
 
@@ -202,8 +202,8 @@ final class FolderStatus {
 
     private void takeOffline(Path path) {
         partitions.shards().forEach(shard -> {
-            PartitionTable table = partitions.tableOf(shard);
-            shard.sendEvenIfFull(turn -> table.lifecycle().takeOffline(path, turn));
+            ShardWiring wiring = partitions.wiringOf(shard);
+            shard.sendEvenIfFull(turn -> wiring.lifecycle().takeOffline(path, turn));
         });
     }
 

@@ -1,11 +1,17 @@
 package io.ottla.broker.data.logs;
 
+import io.ottla.broker.data.partition.DirtyCheckpoints;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.RetentionSteps;
+import io.ottla.broker.data.partition.ShardFlushes;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.Moment;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.OffsetCheckpoint;
+import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.log.environment.PendingDeletions;
 import io.ottla.storage.producer.ProducerSettings;
 import java.util.ArrayDeque;
@@ -33,6 +39,11 @@ final class Housekeeping {
     private static final long URGENT_PAUSE_MS = 100;
 
     private final PartitionTable table;
+    private final PartitionFailures failures;
+    private final ShardFlushes flushes;
+    private final RetentionSteps retention;
+    private final DirtyCheckpoints dirtyCheckpoints;
+    private final LogEnvironment environment;
     private final HousekeepingIntervals intervals;
     private final Supplier<ProducerSettings> producerSettings;
     private final Checkpoints checkpoints;
@@ -56,14 +67,19 @@ final class Housekeeping {
      * @param deletions gets the files to delete once their delay is over
      */
     Housekeeping(
-            PartitionTable table,
+            ShardWiring wiring,
             HousekeepingIntervals intervals,
             Supplier<ProducerSettings> producerSettings,
             Checkpoints checkpoints,
             Consumer<PendingDeletions.Deletion> deletions,
             PresenceWatch presence) {
         this.presence = presence;
-        this.table = table;
+        this.table = wiring.table();
+        this.failures = wiring.failures();
+        this.flushes = wiring.flushes();
+        this.retention = wiring.retention();
+        this.dirtyCheckpoints = wiring.dirtyCheckpoints();
+        this.environment = wiring.environment();
         this.intervals = intervals;
         this.producerSettings = producerSettings;
         this.checkpoints = checkpoints;
@@ -72,8 +88,8 @@ final class Housekeeping {
 
     /** Schedules the tasks. Called on the shard's thread. */
     void start(ShardTurn turn) {
-        every(intervals.retentionMs(), turn, () -> inSteps(turn, table::applyRetentionSoon));
-        every(intervals.flushMs(), turn, () -> inSteps(turn, table::flushIfDue));
+        every(intervals.retentionMs(), turn, () -> inSteps(turn, retention::applySoon));
+        every(intervals.flushMs(), turn, () -> inSteps(turn, flushes::flushIfDue));
         every(intervals.producerExpiryMs(), turn, () -> inSteps(turn, this::forgetProducers));
         every(intervals.recoveryPointMs(), turn, () -> {
             report(OffsetCheckpoint.RECOVERY_POINT, turn);
@@ -83,8 +99,8 @@ final class Housekeeping {
         every(intervals.logStartMs(), turn, () -> report(OffsetCheckpoint.LOG_START_OFFSET, turn));
         every(intervals.highWatermarkMs(), turn, () -> report(OffsetCheckpoint.HIGH_WATERMARK, turn));
         every(PresenceWatch.ROUND_MS, turn, presence::beginRound);
-        every(UNUSED_FILES_MS, turn, table.environment().files()::closeUnused);
-        table.dirtyCheckpoints().onUrgentHighWatermark(() -> hurryHighWatermarks(turn));
+        every(UNUSED_FILES_MS, turn, environment.files()::closeUnused);
+        dirtyCheckpoints.onUrgentHighWatermark(() -> hurryHighWatermarks(turn));
     }
 
     private void hurryHighWatermarks(ShardTurn turn) {
@@ -140,8 +156,8 @@ final class Housekeeping {
     private void inSteps(Queue<Partition> left, ShardTurn turn, Step step) {
         for (int i = 0; i < PARTITIONS_PER_STEP && !left.isEmpty(); i++) {
             Partition partition = left.remove();
-            if (table.online(partition.name()) == partition) {
-                table.failures().guarded(partition, turn, () -> step.on(partition, turn));
+            if (partition.isOnline()) {
+                failures.guarded(partition, turn, () -> step.on(partition, turn));
             }
         }
         if (!left.isEmpty() && !stopped) {
@@ -160,7 +176,7 @@ final class Housekeeping {
 
     private void report(OffsetCheckpoint checkpoint, ShardTurn turn) {
         report(checkpoint, OFFSETS_PER_STEP);
-        if (!table.dirtyCheckpoints().isEmpty(checkpoint) && !stopped) {
+        if (!dirtyCheckpoints.isEmpty(checkpoint) && !stopped) {
             turn.timers().at(turn.nowMs() + 1, nowMs -> report(checkpoint, turn));
         }
     }
@@ -171,15 +187,14 @@ final class Housekeeping {
 
     /** Reports even without changes, because the last attempt to write the file may have failed. */
     private void report(OffsetCheckpoint checkpoint, int max) {
-        Map<TopicPartition, Long> offsets = table.dirtyCheckpoints()
-                .take(checkpoint, max, partition -> table.online(partition.name()) == partition);
+        Map<TopicPartition, Long> offsets = dirtyCheckpoints.take(checkpoint, max, Partition::isOnline);
         if (checkpoint == OffsetCheckpoint.HIGH_WATERMARK) {
             presence.noteUsed(offsets.keySet());
         }
-        checkpoints.report(checkpoint, offsets, table.dirtyCheckpoints().isEmpty(checkpoint));
+        checkpoints.report(checkpoint, offsets, dirtyCheckpoints.isEmpty(checkpoint));
     }
 
     private void takeDueDeletions(long nowMs) {
-        table.environment().takeDueDeletions(nowMs).forEach(deletions);
+        environment.takeDueDeletions(nowMs).forEach(deletions);
     }
 }

@@ -4,8 +4,8 @@ import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Installation;
 import io.ottla.broker.data.partition.OpeningFailure;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.controller.decide.TopicNames;
@@ -290,10 +290,10 @@ final class LogFolderOwner {
                         isCopied(topicId, name.partition(), view),
                         keeper.nowMs());
                 ledgers.created(log, view.image().topics().partition(topicId, name.partition()));
-                PartitionTable table = partitions.tableOf(name);
-                table.shard()
-                        .sendEvenIfFull(
-                                new Installation(table, views, List.of(new Installation.Item(log, topicId, 0))));
+                ShardWiring wiring = partitions.wiringOf(name);
+                wiring.shard()
+                        .sendEvenIfFull(new Installation(
+                                wiring.lifecycle(), views, List.of(new Installation.Item(log, topicId, 0))));
                 status.replicaDirs().created(new ReplicaId(topicId, name.partition()));
                 status.reportFolder(topicId, name.partition());
                 return;
@@ -341,9 +341,9 @@ final class LogFolderOwner {
 
     /** Closes a partition, if it is open, and leaves its folder alone. Runs {@code then} on the shard. Called from any thread. */
     void removeFromShard(TopicPartition name, Uuid topicId, Runnable then) {
-        PartitionTable table = partitions.tableOf(name);
-        table.shard().sendEvenIfFull(turn -> {
-            table.lifecycle()
+        ShardWiring wiring = partitions.wiringOf(name);
+        wiring.shard().sendEvenIfFull(turn -> {
+            wiring.lifecycle()
                     .remove(name, topicId, turn)
                     .ifPresent(partition -> partition.log().closing().abandon());
             then.run();

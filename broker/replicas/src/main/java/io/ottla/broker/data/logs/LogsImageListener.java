@@ -3,8 +3,8 @@ package io.ottla.broker.data.logs;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Leadership;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.controller.configdef.SharedDefaults;
 import io.ottla.controller.image.ClusterImage;
@@ -258,15 +258,15 @@ public final class LogsImageListener {
      * looks them up when it handles the message. So a partition never returns to an older leadership.
      */
     void lead(TopicPartition name, Uuid topicId) {
-        PartitionTable table = partitions.tableOf(name);
-        table.shard().sendEvenIfFull(turn -> {
+        ShardWiring wiring = partitions.wiringOf(name);
+        wiring.shard().sendEvenIfFull(turn -> {
             ClusterView newest = views.current();
             PartitionRegistration partition = newest.image().topics().partition(topicId, name.partition());
             if (partition != null) {
                 TopicSettings settings = newest.settingsOf(name.topic(), partition);
                 Leadership leadership =
                         leaving.containsKey(name) ? views.leaderless(partition) : views.leadershipOf(partition);
-                table.lifecycle().lead(name, topicId, settings, leadership, turn);
+                wiring.lifecycle().lead(name, topicId, settings, leadership, turn);
             }
         });
     }

@@ -8,8 +8,8 @@ import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.DiskWork;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionLifecycle;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
@@ -197,15 +197,15 @@ public final class PartitionService {
         }
         for (Shard shard : partitions.shards()) {
             Housekeeping housekeeping = new Housekeeping(
-                    partitions.tableOf(shard),
+                    partitions.wiringOf(shard),
                     intervals,
                     () -> store.views().current().producers(),
                     this::checkpoint,
                     deletion -> keeper.execute(() -> logs.run(deletion)),
-                    new PresenceWatch(partitions.tableOf(shard), logs.status(), keeper));
+                    new PresenceWatch(partitions.wiringOf(shard), logs.status(), keeper));
             housekeepings.add(housekeeping);
             var cuts = new ReversalCuts(
-                    partitions.tableOf(shard),
+                    partitions.wiringOf(shard),
                     this::storeRecoveryPoint,
                     imageListener::lead,
                     (name, file) -> keeper.execute(() -> reversedFiles.note(name, file)));
@@ -222,7 +222,7 @@ public final class PartitionService {
                         turn -> partitions.tableOf(shard).watch(new HealthWatcher(views(), ledgers(), keeper), turn));
             }
             cleaner.start(
-                    partitions.tableOf(shard),
+                    partitions.wiringOf(shard),
                     shardMoves.get(shard.index())::isMoving,
                     this::storeBeforeCompaction,
                     housekeeping::checkpointCleaner);
@@ -246,20 +246,20 @@ public final class PartitionService {
      * deadlines. Completes when all shards have been told.
      */
     public CompletableFuture<Void> endWaits() {
-        return onEachShard((table, housekeeping, turn, done) -> {
-            table.lifecycle().endWaits(turn);
+        return onEachShard((wiring, housekeeping, turn, done) -> {
+            wiring.lifecycle().endWaits(turn);
             done.run();
         });
     }
 
     /** Stops the shards from starting flushes, compactions and copies. Completes when all shards have been told. */
     CompletableFuture<Void> stopFlushing() {
-        return onEachShard((table, housekeeping, turn, done) -> {
+        return onEachShard((wiring, housekeeping, turn, done) -> {
             housekeeping.stop();
-            reversals.get(table.shard().index()).stop();
-            cleaner.stop(table.shard());
-            shardMoves.get(table.shard().index()).stop();
-            table.lifecycle().stopFlushing(turn);
+            reversals.get(wiring.shard().index()).stop();
+            cleaner.stop(wiring.shard());
+            shardMoves.get(wiring.shard().index()).stop();
+            wiring.lifecycle().stopFlushing(turn);
             done.run();
         });
     }
@@ -271,9 +271,9 @@ public final class PartitionService {
 
     /** Closes all logs, each on its shard, and completes when that is done. No flush may be running. */
     CompletableFuture<Void> closeLogs() {
-        return onEachShard((table, housekeeping, turn, done) -> {
-            shardMoves.get(table.shard().index()).abandonAll();
-            PartitionLifecycle lifecycle = table.lifecycle();
+        return onEachShard((wiring, housekeeping, turn, done) -> {
+            shardMoves.get(wiring.shard().index()).abandonAll();
+            PartitionLifecycle lifecycle = wiring.lifecycle();
             Runnable whenClosed = () -> {
                 housekeeping.checkpointAll();
                 Set<Path> unclosed = lifecycle.leave(turn);
@@ -286,7 +286,7 @@ public final class PartitionService {
 
     private interface ShardStep {
         /** @param done to be called on the shard when the step is done */
-        void run(PartitionTable table, Housekeeping housekeeping, ShardTurn turn, Runnable done);
+        void run(ShardWiring wiring, Housekeeping housekeeping, ShardTurn turn, Runnable done);
     }
 
     private CompletableFuture<Void> onEachShard(ShardStep step) {
@@ -294,10 +294,10 @@ public final class PartitionService {
         List<CompletableFuture<Void>> all = new ArrayList<>();
         for (int i = 0; i < housekeepings.size(); i++) {
             Housekeeping housekeeping = housekeepings.get(i);
-            PartitionTable table = partitions.tableOf(partitions.shards().get(i));
+            ShardWiring wiring = partitions.wiringOf(partitions.shards().get(i));
             CompletableFuture<Void> done = new CompletableFuture<>();
             all.add(done);
-            table.shard().sendEvenIfFull(turn -> step.run(table, housekeeping, turn, () -> done.complete(null)));
+            wiring.shard().sendEvenIfFull(turn -> step.run(wiring, housekeeping, turn, () -> done.complete(null)));
         }
         return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));
     }

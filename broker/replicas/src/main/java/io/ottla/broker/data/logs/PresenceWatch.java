@@ -1,8 +1,11 @@
 package io.ottla.broker.data.logs;
 
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.log.partition.ActiveFile;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -22,14 +25,18 @@ final class PresenceWatch {
     private static final int IDLE_LOGS_PER_ROUND = 128;
 
     private final PartitionTable table;
+    private final PartitionFailures failures;
+    private final LogEnvironment environment;
     private final FolderStatus folders;
     private final Executor keeper;
     private final Set<TopicPartition> due = new LinkedHashSet<>();
     private Queue<Partition> idle = new ArrayDeque<>();
     private boolean isLooking;
 
-    PresenceWatch(PartitionTable table, FolderStatus folders, Executor keeper) {
-        this.table = table;
+    PresenceWatch(ShardWiring wiring, FolderStatus folders, Executor keeper) {
+        this.table = wiring.table();
+        this.failures = wiring.failures();
+        this.environment = wiring.environment();
         this.folders = folders;
         this.keeper = keeper;
     }
@@ -62,14 +69,14 @@ final class PresenceWatch {
 
     /** A data folder that is gone goes offline first, so that its logs are not reported one by one. */
     private void look(Map<Partition, ActiveFile> files) {
-        files.values().removeIf(file -> !file.seemsLost(table.environment().disk()));
+        files.values().removeIf(file -> !file.seemsLost(environment.disk()));
         if (!files.isEmpty() || table.shard().index() == 0) {
             folders.checkPresence();
         }
         table.shard().sendEvenIfFull(turn -> {
             isLooking = false;
             // A log may have been cut or moved meanwhile, so its shard looks again.
-            files.keySet().forEach(partition -> table.failures().checkFiles(partition, turn));
+            files.keySet().forEach(partition -> failures.checkFiles(partition, turn));
         });
     }
 }

@@ -92,7 +92,7 @@ public final class ReplicaMoves {
      */
     ShardMoves on(Shard shard) {
         ShardMoves moves = new ShardMoves(
-                partitions.tableOf(shard), copiers, () -> views.current().producers(), new ShardMoves.Outcome() {
+                partitions.wiringOf(shard), copiers, () -> views.current().producers(), new ShardMoves.Outcome() {
                     @Override
                     public void moved(ReplicaMove move) {
                         logs.urgent().execute(() -> {
@@ -261,7 +261,7 @@ public final class ReplicaMoves {
     private void begin(FutureFolder future, LogDir current, Uuid topicId, LogCopy copy) {
         TopicPartition name = future.partition();
         DiskJob job = partitions
-                .tableOf(name)
+                .wiringOf(name)
                 .environment()
                 .jobs()
                 .open(JobKind.MOVE, name, future.dir().path());

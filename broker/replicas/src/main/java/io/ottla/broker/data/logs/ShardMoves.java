@@ -1,8 +1,13 @@
 package io.ottla.broker.data.logs;
 
+import io.ottla.broker.data.partition.Burst;
+import io.ottla.broker.data.partition.ColdReadGate;
 import io.ottla.broker.data.partition.DiskWork;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.PartitionWrites;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.BrokenInvariantException;
 import io.ottla.storage.TopicPartition;
@@ -10,6 +15,7 @@ import io.ottla.storage.log.LogCheckpoint;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.log.partition.CopyCheckpoint;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.read.AtLeast;
@@ -42,6 +48,11 @@ final class ShardMoves {
     private static final long PAUSE_MS = 100;
 
     private final PartitionTable table;
+    private final PartitionFailures failures;
+    private final Burst burst;
+    private final PartitionWrites writes;
+    private final ColdReadGate coldReads;
+    private final LogEnvironment environment;
     private final DiskWork copiers;
     private final Supplier<ProducerSettings> producerSettings;
     private final Outcome outcome;
@@ -56,8 +67,13 @@ final class ShardMoves {
         void dropped(ReplicaMove move);
     }
 
-    ShardMoves(PartitionTable table, DiskWork copiers, Supplier<ProducerSettings> producerSettings, Outcome outcome) {
-        this.table = table;
+    ShardMoves(ShardWiring wiring, DiskWork copiers, Supplier<ProducerSettings> producerSettings, Outcome outcome) {
+        this.table = wiring.table();
+        this.failures = wiring.failures();
+        this.burst = wiring.burst();
+        this.writes = wiring.writes();
+        this.coldReads = wiring.coldReads();
+        this.environment = wiring.environment();
         this.copiers = copiers;
         this.producerSettings = producerSettings;
         this.outcome = outcome;
@@ -117,8 +133,7 @@ final class ShardMoves {
      */
     private boolean tryStep(ReplicaMove move, Partition partition, ShardTurn turn) {
         try {
-            return table.failures()
-                    .guarded(partition, turn, () -> stepUnlessRefused(move, partition, turn), () -> false);
+            return failures.guarded(partition, turn, () -> stepUnlessRefused(move, partition, turn), () -> false);
         } catch (RuntimeException unforeseen) {
             LOG.error("Could not move {} to {}", move.partition(), move.future().dir(), unforeseen);
             return false;
@@ -217,7 +232,7 @@ final class ShardMoves {
         long end = partition.log().logEndOffset();
         boolean isChecked = partition.leadership().replicated() || move.hadReadError();
         if (isChecked && fromOffset < end && move.beginsCheckAt(fromOffset)) {
-            table.coldReads().scrub(partition, fromOffset, pieceBytes, (read, next) -> step(move, next));
+            coldReads.scrub(partition, fromOffset, pieceBytes, (read, next) -> step(move, next));
             return;
         }
         LogTier tier = partition.log().tier();
@@ -230,7 +245,7 @@ final class ShardMoves {
             if (!damaged.damage().isReadError()) {
                 throw damaged;
             }
-            table.failures().damaged(partition, damaged.damage(), turn);
+            failures.damaged(partition, damaged.damage(), turn);
             tryLater(move, turn);
             return;
         } catch (Shortage passing) {
@@ -268,7 +283,7 @@ final class ShardMoves {
             logFailed(move, failure.get());
             drop(move);
             if (failure.get() instanceof StorageFailure refused && refused.outlastsItsFiles()) {
-                table.failures().storageFailed(refused, turn);
+                failures.storageFailed(refused, turn);
             }
             return;
         }
@@ -292,7 +307,7 @@ final class ShardMoves {
     private void finish(ReplicaMove move, Partition partition, long fromOffset, ShardTurn turn) {
         if (partition.log().writes().isUnderWay()) {
             // On a slow disk, a busy log always has staged batches.
-            table.writes().writeNow(partition, turn);
+            writes.writeNow(partition, turn);
         }
         long end = partition.log().logEndOffset();
 
@@ -331,14 +346,14 @@ final class ShardMoves {
                 drop(move);
                 return;
             }
-            move.swap().run(table.environment().disk());
+            move.swap().run(environment.disk());
             partition.moveTo(moved);
         } finally {
             (partition.log() == moved ? before : moved).closing().abandon();
         }
         moves.remove(move.partition(), move);
         LOG.info("Moved {} to {}", move.partition(), move.future().dir());
-        table.touch(partition, turn);
+        burst.touch(partition, turn);
         move.job().close();
         outcome.moved(move);
     }
@@ -346,7 +361,7 @@ final class ShardMoves {
     /** Opens the finished copy before its folder is renamed. The returned log already uses the new name. */
     private PartitionLog open(ReplicaMove move, Partition partition, ShardTurn turn) {
         RecoveredLog copy = LogRecovery.recover(
-                table.environment().disk(),
+                environment.disk(),
                 new RecoveryRequest(
                         move.partition(),
                         move.future().folder(),
@@ -366,7 +381,7 @@ final class ShardMoves {
                                 move.swap().live(),
                                 partition.log().compactor().cleanedOffset()),
                 partition.settings().log(),
-                table.environment());
+                environment);
     }
 
     /** Runs work on the copy. If the copy turns out to be damaged, only the move ends: the log itself is whole. */

@@ -5,9 +5,9 @@ import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Installation;
 import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.data.partition.OpeningFailure;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.partition.TopicSettings;
+import io.ottla.broker.shard.Shard;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.FoundPartition;
 import io.ottla.storage.dirs.LogDir;
@@ -246,14 +246,15 @@ final class StartupRecovery {
      * changes of leaders until then.
      */
     private void handToShards(List<Recovered> logs) {
-        Map<PartitionTable, List<Installation.Item>> byTable = new LinkedHashMap<>();
+        Map<Shard, List<Installation.Item>> byShard = new LinkedHashMap<>();
         for (Recovered recovered : logs) {
             Known known = recovered.known();
-            byTable.computeIfAbsent(partitions.tableOf(recovered.log().partition()), table -> new ArrayList<>())
+            byShard.computeIfAbsent(partitions.ownerOf(recovered.log().partition()), _ -> new ArrayList<>())
                     .add(new Installation.Item(
                             recovered.log(), known.topicId(), known.found().highWatermark()));
         }
-        byTable.forEach((table, own) -> table.shard().sendEvenIfFull(new Installation(table, views, own)));
+        byShard.forEach((shard, own) ->
+                shard.sendEvenIfFull(new Installation(partitions.wiringOf(shard).lifecycle(), views, own)));
     }
 
     private static Uuid topicIdOf(FoundPartition found, ClusterView view) {

@@ -2,6 +2,7 @@ package io.ottla.broker.data.partition;
 
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.partition.PartitionLog;
@@ -21,13 +22,16 @@ import java.util.function.Consumer;
  * client that reads old records does not delay other clients.
  *
  * <p>If a partition has other replicas, no reader gets past {@link MissingOffsets}, since another replica may have the
- * records. The exceptions are {@link Skips}, and a leader that asks what its follower has. Owned by the {@link PartitionTable} of a shard.
+ * records. The exceptions are {@link Skips}, and a leader that asks what its follower has. Owned by a shard.
  */
 public final class ColdReadGate {
     private final PartitionTable table;
+    private final PartitionFailures failures;
+    private final Burst burst;
     private final DiskWork readers;
     private final TimedReads timed;
     private final SliceChecks checks;
+    private final RecordSources sources = new RecordSources();
     private boolean open;
 
     /** Tells if a reader at a damaged offset may go on after the damage, since its records are given up. */
@@ -35,22 +39,48 @@ public final class ColdReadGate {
         boolean allows(Partition partition, OffsetRange damage, long offset);
     }
 
-    ColdReadGate(PartitionTable table, DiskWork readers) {
+    ColdReadGate(PartitionTable table, PartitionFailures failures, Burst burst, TimedReads timed, DiskWork readers) {
         this.table = table;
+        this.failures = failures;
+        this.burst = burst;
         this.readers = readers;
-        this.timed = new TimedReads(table, readers);
-        this.checks = new SliceChecks(table, readers);
+        this.timed = timed;
+        this.checks = new SliceChecks(table.shard(), this, readers);
     }
 
     public SliceChecks checks() {
         return checks;
     }
 
+    /** The places from which a reader gets its records. */
+    public RecordSources sources() {
+        return sources;
+    }
+
+    /**
+     * Lets {@code reader} read as soon as {@code maxBytes} from {@code startOffset} on can be read without blocking on
+     * the disk. A reader that does not wait for the disk skips the partition instead.
+     */
+    public void read(TopicPartition name, long startOffset, int maxBytes, ShardTurn turn, PartitionReader reader) {
+        Partition partition = table.serving(name);
+        if (partition != null) {
+            read(partition, startOffset, maxBytes, turn, reader);
+            return;
+        }
+        PartitionReceiver receiver =
+                PartitionReceiver.of(found -> read(found, startOffset, maxBytes, turn, reader), reader::failed);
+        if (reader.waitsForLog()) {
+            table.find(name, receiver);
+        } else {
+            table.findOpen(name, receiver);
+        }
+    }
+
     /**
      * Calls {@code reader} now if {@code maxBytes} from {@code startOffset} on are in memory. Otherwise, the reader
      * either skips the partition, or is called once the records have been read from disk.
      */
-    void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn, PartitionReader reader) {
+    private void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn, PartitionReader reader) {
         ReadElsewhere cold = readIfCached(partition, startOffset, maxBytes, turn, reader);
         if (cold == null) {
             return;
@@ -71,7 +101,7 @@ public final class ColdReadGate {
         Optional<OffsetRange> damage = partition.leadership().replicated() ? reads.damageAt(offset) : Optional.empty();
         if (mustWaitAt(offset, reader, partition)) {
             if (damage.isPresent() && !partition.isInSyncEnough()) {
-                table.failures().copyStalled(partition);
+                failures.copyStalled(partition);
             }
             reader.failed(ErrorCode.KAFKA_STORAGE_ERROR);
             return null;
@@ -105,7 +135,7 @@ public final class ColdReadGate {
     }
 
     private long limitOf(PartitionReader reader, Partition partition, long offset) {
-        return table.sources().missing().limitOf(reader, partition, offset);
+        return sources.missing().limitOf(reader, partition, offset);
     }
 
     /**
@@ -114,7 +144,7 @@ public final class ColdReadGate {
      */
     public void markEndOf(OffsetRange damage, Partition leader, ShardTurn turn) {
         long endOffset = leader.log().stagedEndOffset();
-        if (table.online(leader.name()) != leader
+        if (!leader.isOnline()
                 || damage.toOffset() < endOffset
                 || leader.settings().isReadOnly()) {
             return;
@@ -126,9 +156,9 @@ public final class ColdReadGate {
                 .leaderEpoch(epoch)
                 .maxTimestamp(turn.nowMs())
                 .build();
-        table.failures().guarded(leader, turn, () -> {
+        failures.guarded(leader, turn, () -> {
             leader.log().stage(empty, AppendOrigin.REPLICATION, epoch, turn.nowMs());
-            table.touch(leader, turn);
+            burst.touch(leader, turn);
         });
     }
 
@@ -137,7 +167,7 @@ public final class ColdReadGate {
     }
 
     public void skipBy(Skips decider) {
-        table.sources().missing().skipBy(decider);
+        sources.missing().skipBy(decider);
     }
 
     private static ColdRead.Check checkOf(Partition partition) {
@@ -157,7 +187,7 @@ public final class ColdReadGate {
                                 () -> reader.failed(ErrorCode.KAFKA_STORAGE_ERROR));
             }
         } catch (StorageFailure | CorruptLogException failure) {
-            reader.failed(table.failures().readFailed(partition, failure, turn));
+            reader.failed(failures.readFailed(partition, failure, turn));
         }
     }
 
@@ -211,15 +241,13 @@ public final class ColdReadGate {
 
     /** False if the partition's log was closed, replaced or rewritten during the read. The result is then ignored. */
     private boolean isCurrent(Partition partition, ColdReads reads, ColdRead read) {
-        return table.online(partition.name()) == partition
-                && partition.log().coldReads() == reads
-                && reads.isCurrent(read);
+        return partition.isOnline() && partition.log().coldReads() == reads && reads.isCurrent(read);
     }
 
     /** Notes the result of a read, and returns the number of good bytes. */
     private int ended(Partition partition, ColdRead read, ShardTurn turn) {
         int goodBytes = partition.log().coldReads().ended(read);
-        read.damage().ifPresent(damage -> table.failures().damaged(partition, damage, turn));
+        read.damage().ifPresent(damage -> failures.damaged(partition, damage, turn));
         return goodBytes;
     }
 

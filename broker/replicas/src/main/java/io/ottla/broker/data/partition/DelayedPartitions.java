@@ -18,15 +18,26 @@ final class DelayedPartitions {
     /** The shortest wait. It limits the searches in a busy partition. */
     private static final int STEP_MS = 10;
 
-    private final PartitionTable table;
+    private final PartitionFailures failures;
+    private final ProgressWaits waits;
     private final Map<Partition, Hold> holds = new HashMap<>();
 
-    DelayedPartitions(PartitionTable table) {
-        this.table = table;
+    /** True once a topic has had a delay. Until then, no log is held. */
+    private boolean isUsed;
+
+    private boolean isStopped;
+
+    DelayedPartitions(PartitionFailures failures, ProgressWaits waits) {
+        this.failures = failures;
+        this.waits = waits;
     }
 
     /** Follows a change of a partition's log or settings. */
     void note(Partition partition, ShardTurn turn) {
+        isUsed |= partition.settings().deliveryDelayMs() > 0;
+        if (!isUsed || isStopped) {
+            return;
+        }
         Hold hold = holds.get(partition);
         if (hold != null && hold.isCurrent()) {
             hold.appended(turn);
@@ -51,6 +62,7 @@ final class DelayedPartitions {
 
     /** Cancels all timers, since a search would open the files of a closed log again. */
     void stop() {
+        isStopped = true;
         List.copyOf(holds.keySet()).forEach(this::forget);
     }
 
@@ -82,8 +94,7 @@ final class DelayedPartitions {
         /** @param dueOffset the records below it are known to be due */
         void advance(long dueOffset, ShardTurn turn) {
             partition.log().holdFrom(dueOffset);
-            timer = table.failures()
-                    .guardedRead(partition, turn, () -> awaitNextBatch(turn), error -> awaitWholeLog(turn));
+            timer = failures.guardedRead(partition, turn, () -> awaitNextBatch(turn), error -> awaitWholeLog(turn));
         }
 
         private Timers.Timer awaitNextBatch(ShardTurn turn) {
@@ -110,7 +121,7 @@ final class DelayedPartitions {
             return turn.timers().at(Math.max(dueMs, turn.nowMs() + STEP_MS), nowMs -> {
                 if (holds.get(partition) == this && isCurrent()) {
                     advance(endOffset, turn);
-                    table.waits().changed(partition.name(), turn);
+                    waits.changed(partition.name(), turn);
                 }
             });
         }

@@ -48,20 +48,11 @@ public record Fitness(long unappliedOffset, long lackedOffsets, Writes writes) {
         }
     }
 
-    /** Probes the disk, so a follower that is asked for the first time does not take writes yet. */
-    public static Fitness ofFollower(Partition partition, PartitionTable table, long nowMs) {
-        return of(
-                partition,
-                table,
-                table.writes().paces().probe(partition, table.environment().disk()),
-                nowMs);
-    }
-
     /** Called on the partition's shard. */
-    public static Fitness of(Partition partition, PartitionTable table, Writes ofDisk, long nowMs) {
+    public static Fitness of(Partition partition, RecordSources sources, Writes ofDisk, long nowMs) {
         PartitionLog log = partition.log();
         Writes writes = log.space().isShort(nowMs) ? Writes.NONE : ofDisk;
-        RemoteRecords remote = table.sources().remote();
+        RemoteRecords remote = sources.remote();
         boolean lacksStore = remote != null && partition.settings().isTiered() && remote.isOutOfReach();
         // Only the store can tell where an empty log ends.
         if (log.rebuilds().unfitRange().isPresent() || (lacksStore && log.logStartOffset() == log.logEndOffset())) {

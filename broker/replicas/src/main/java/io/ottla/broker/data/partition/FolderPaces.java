@@ -95,7 +95,7 @@ public final class FolderPaces {
     }
 
     /** The result of the latest {@link DiskProbe}. A quick disk needs half the time that counts as very slow. */
-    Fitness.Writes probe(Partition partition, Disk disk) {
+    public Fitness.Writes probe(Partition partition, Disk disk) {
         if (disks == null) {
             return Fitness.Writes.NONE;
         }

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.broker.data.wait.EarlyRequests;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.HandOver;
 import io.ottla.controller.image.PartitionRegistration;
@@ -28,7 +29,9 @@ public final class HandOvers {
 
     private static final long LOOK_EVERY_MS = 100;
 
-    private final PartitionTable table;
+    private final FolderPaces paces;
+    private final ShardFlushes flushes;
+    private final EarlyRequests early;
     private final Map<Partition, Pause> pauses = new LinkedHashMap<>();
 
     private Consumer<Partition> report = _ -> {};
@@ -63,8 +66,10 @@ public final class HandOvers {
         }
     }
 
-    HandOvers(PartitionTable table) {
-        this.table = table;
+    HandOvers(FolderPaces paces, ShardFlushes flushes, EarlyRequests early) {
+        this.paces = paces;
+        this.flushes = flushes;
+        this.early = early;
     }
 
     /** Sets the listener that tells the controller of a leader which is ready for its {@link HandOver}. */
@@ -148,9 +153,7 @@ public final class HandOvers {
      */
     private boolean hasCaughtUp(Partition partition, Pause pause) {
         long endOffset = Math.min(pause.endOffset, partition.log().stagedEndOffset());
-        boolean isStuck = !partition.isInSyncEnough()
-                || table.writes().paces().isTooSlow(partition)
-                || table.isFlushPostponed(partition);
+        boolean isStuck = !partition.isInSyncEnough() || paces.isTooSlow(partition) || flushes.isPostponed(partition);
         return partition.highWatermark() >= endOffset || (isStuck && copied(partition) >= endOffset);
     }
 
@@ -171,7 +174,7 @@ public final class HandOvers {
 
     private void resume(Partition partition) {
         if (pauses.remove(partition) != null) {
-            table.early().releaseAll(partition.name());
+            early.releaseAll(partition.name());
         }
     }
 

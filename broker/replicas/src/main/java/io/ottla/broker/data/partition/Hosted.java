@@ -1,5 +1,6 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -7,10 +8,10 @@ import java.util.List;
  * The state of a partition in a {@link PartitionTable}.
  *
  * <pre>
- *   (nothing) ──first request─────► Opening
- *   any       ──log opened────────► Online
- *   any       ──log failed────────► Offline
- *   any       ──partition deleted─► (nothing)
+ *   (nothing)      ──first request─────► Opening
+ *   any but Online ──log opened────────► Online
+ *   any            ──log failed────────► Offline
+ *   any            ──partition deleted─► (nothing)
  * </pre>
  */
 sealed interface Hosted {
@@ -18,6 +19,10 @@ sealed interface Hosted {
     record Opening(List<PartitionReceiver> waiting) implements Hosted {
         Opening() {
             this(new ArrayList<>());
+        }
+
+        void refuse(ErrorCode error) {
+            waiting.forEach(receiver -> receiver.missing(error));
         }
     }
 

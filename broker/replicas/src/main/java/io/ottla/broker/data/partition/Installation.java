@@ -10,19 +10,19 @@ import java.util.List;
  * Hands opened logs to the shard that owns them. The shard looks their partitions up, so that no deletion or change of
  * the leader can overtake this message. A partition that was deleted meanwhile is left out.
  */
-public record Installation(PartitionTable table, ClusterViews views, List<Item> logs) implements ShardMessage {
+public record Installation(PartitionLifecycle lifecycle, ClusterViews views, List<Item> logs) implements ShardMessage {
     public record Item(RecoveredLog log, Uuid topicId, long highWatermark) {}
 
     @Override
     public void deliver(ShardTurn turn) {
         for (Item item : logs) {
             views.opened(item.log(), item.topicId(), item.highWatermark())
-                    .ifPresent(opened -> table.lifecycle().opened(opened, turn));
+                    .ifPresent(opened -> lifecycle.opened(opened, turn));
         }
     }
 
     @Override
     public void failed(Throwable cause) {
-        logs.forEach(item -> table.openingFailed(item.log().partition()));
+        logs.forEach(item -> lifecycle.openingFailed(item.log().partition()));
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.flush.FlushTask;
@@ -18,7 +19,9 @@ final class LogCloser {
     private static final Logger LOG = LoggerFactory.getLogger(LogCloser.class);
     private static final int AT_A_TIME = 32;
 
-    private final PartitionTable table;
+    private final Shard shard;
+    private final PartitionFailures failures;
+    private final DirtyCheckpoints dirtyCheckpoints;
     private final DiskWork threads;
     private final Queue<Partition> left;
     private final Runnable whenDone;
@@ -28,8 +31,16 @@ final class LogCloser {
      * @param threads run the fsyncs
      * @param whenDone called once, on the shard
      */
-    LogCloser(PartitionTable table, DiskWork threads, Collection<Partition> partitions, Runnable whenDone) {
-        this.table = table;
+    LogCloser(
+            Shard shard,
+            PartitionFailures failures,
+            DirtyCheckpoints dirtyCheckpoints,
+            DiskWork threads,
+            Collection<Partition> partitions,
+            Runnable whenDone) {
+        this.shard = shard;
+        this.failures = failures;
+        this.dirtyCheckpoints = dirtyCheckpoints;
         this.threads = threads;
         this.left = new ArrayDeque<>(partitions);
         this.whenDone = whenDone;
@@ -39,8 +50,8 @@ final class LogCloser {
     void closeNext(ShardTurn turn) {
         while (running < AT_A_TIME && !left.isEmpty()) {
             Partition partition = left.remove();
-            if (table.online(partition.name()) == partition) {
-                table.failures().guarded(partition, turn, () -> close(partition, turn));
+            if (partition.isOnline()) {
+                failures.guarded(partition, turn, () -> close(partition, turn));
             }
         }
         if (running == 0 && left.isEmpty()) {
@@ -57,8 +68,7 @@ final class LogCloser {
         }
         FlushTask task = last.get();
         running++;
-        threads.submit(
-                task::run, failure -> table.shard().sendEvenIfFull(later -> closed(partition, task, failure, later)));
+        threads.submit(task::run, failure -> shard.sendEvenIfFull(later -> closed(partition, task, failure, later)));
     }
 
     /**
@@ -77,21 +87,21 @@ final class LogCloser {
     /** Marks the partition's data folder as not closed cleanly. The next start then recovers all logs in it. */
     private void leaveToRecovery(Partition partition, Exception shortage) {
         LOG.warn("Could not close {} cleanly; the next start recovers it: {}", partition, shortage.getMessage());
-        table.failures().noteUnclosed(partition);
+        failures.noteUnclosed(partition);
     }
 
     private void closed(Partition partition, FlushTask task, Optional<Throwable> failure, ShardTurn turn) {
         running--;
         if (failure.isPresent()) {
-            table.failures().failed(partition, failure.get(), turn);
-        } else if (table.online(partition.name()) == partition) {
-            table.failures().guarded(partition, turn, () -> {
+            failures.failed(partition, failure.get(), turn);
+        } else if (partition.isOnline()) {
+            failures.guarded(partition, turn, () -> {
                 if (task.isPostponed()) {
                     leaveToRecovery(partition, task.postponedFor());
                 }
                 partition.log().closing().end(task);
                 partition.settle(turn.steadyMs());
-                table.dirtyCheckpoints().note(partition);
+                dirtyCheckpoints.note(partition);
             });
         }
         closeNext(turn);

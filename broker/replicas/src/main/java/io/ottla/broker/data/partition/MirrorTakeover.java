@@ -14,14 +14,14 @@ import org.slf4j.LoggerFactory;
  * Prepares a promoted mirror for its own producers, in one leader epoch. Aborts the transactions that were open when
  * the copying ended, since their coordinators are at the source. Runs on the partition's shard.
  */
-record MirrorTakeover(PartitionTable table, Partition partition, int leaderEpoch, ShardTurn turn) {
+record MirrorTakeover(PartitionAppends appends, Partition partition, int leaderEpoch, ShardTurn turn) {
     private static final Logger LOG = LoggerFactory.getLogger(MirrorTakeover.class);
     private static final int RETRY_MS = 500;
     /** In this version, a marker has the epoch of its transaction. */
     private static final short TRANSACTION_VERSION = 0;
 
     void run() {
-        if (table.online(partition.name()) != partition
+        if (!partition.isOnline()
                 || !partition.leadership().leads()
                 || partition.leadership().epoch() != leaderEpoch) {
             return;
@@ -46,7 +46,7 @@ record MirrorTakeover(PartitionTable table, Partition partition, int leaderEpoch
     private void abort(ProducerView producer) {
         var marker = new TransactionMarker(false, Math.max(0, producer.coordinatorEpoch()));
         ByteBuffer batch = marker.batch(producer.producerId(), producer.producerEpoch(), turn.nowMs());
-        table.appendMarker(partition, batch, TRANSACTION_VERSION, turn, reply -> {
+        appends.appendMarker(partition, batch, TRANSACTION_VERSION, turn, reply -> {
             if (reply instanceof AppendReply.Acknowledged) {
                 LOG.warn(
                         "{} has aborted the transaction from offset {}. Its end was not copied, so the source may have committed it",

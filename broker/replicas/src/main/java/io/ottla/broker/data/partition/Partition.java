@@ -74,6 +74,7 @@ public final class Partition {
     /** Null until a client writes to a mirror that is read-only. */
     private MirrorGate mirrorGate;
 
+    private boolean isOnline;
     private boolean inBurst;
     private int queuedCheckpoints;
 
@@ -118,6 +119,19 @@ public final class Partition {
      */
     public boolean isOf(Uuid wanted) {
         return wanted.equals(topicId);
+    }
+
+    /**
+     * True while the shard's {@link PartitionTable} serves this partition. Work that continues after a wait must check this
+     * first, since the partition may have been deleted, or have failed. A partition never comes online a second time.
+     */
+    public boolean isOnline() {
+        return isOnline;
+    }
+
+    /** For the {@link PartitionTable} only. */
+    void setOnline(boolean online) {
+        isOnline = online;
     }
 
     public PartitionLog log() {

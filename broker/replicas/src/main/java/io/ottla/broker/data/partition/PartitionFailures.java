@@ -4,6 +4,7 @@ import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.BrokenInvariantException;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.MissingSegmentFile;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.Shortage;
@@ -41,11 +42,13 @@ public final class PartitionFailures {
 
     private final PartitionTable table;
     private final PartitionKnowledge knowledge;
-    private final ReadRetries retries;
+    private final Disk disk;
     private final Set<Path> unclosedDirs = new HashSet<>();
     private final Map<TopicPartition, Cause> offlineAlone = new ConcurrentHashMap<>();
     private final Map<TopicPartition, OpeningFailure> unopened = new ConcurrentHashMap<>();
     private final List<BiConsumer<Partition, ShardTurn>> damageListeners = new ArrayList<>();
+
+    private BiConsumer<Partition, ShardTurn> readErrorListener = (_, _) -> {};
 
     private RemoteListener remoteListener = (_, _, _) -> {};
 
@@ -61,10 +64,10 @@ public final class PartitionFailures {
 
     private record Cause(Path logDir, String reason) {}
 
-    PartitionFailures(PartitionTable table, PartitionKnowledge knowledge) {
+    PartitionFailures(PartitionTable table, PartitionKnowledge knowledge, Disk disk) {
         this.table = table;
         this.knowledge = knowledge;
-        this.retries = new ReadRetries(table);
+        this.disk = disk;
     }
 
     /**
@@ -85,6 +88,11 @@ public final class PartitionFailures {
     /** Calls {@code listener} whenever the health of a log has got new damage. */
     public void onDamage(BiConsumer<Partition, ShardTurn> listener) {
         damageListeners.add(listener);
+    }
+
+    /** Sets the one listener for records that the disk has refused to read. */
+    void onReadError(BiConsumer<Partition, ShardTurn> listener) {
+        readErrorListener = listener;
     }
 
     /** Sets the one listener for {@link #lacksRemoteRecords}. */
@@ -131,7 +139,7 @@ public final class PartitionFailures {
         } else if (!damage.isReadError()) {
             note(partition, range.get(), damage.description(), turn);
         } else if (partition.log().health().noteReadError(range.get())) {
-            retries.begin(partition, turn);
+            readErrorListener.accept(partition, turn);
             tell(partition, range.get(), damage.description(), turn);
         }
     }
@@ -241,7 +249,7 @@ public final class PartitionFailures {
             storageFailed(refused, turn);
         } else if (failure instanceof Shortage && !partition.log().hasFailed()) {
             LOG.warn("Could not complete work on {}, which stays online: {}", partition, failure.getMessage());
-        } else if (table.online(partition.name()) == partition) {
+        } else if (partition.isOnline()) {
             if (failure instanceof StorageFailure) {
                 LOG.error("Took {} offline, but no other partition: {}", partition, failure.getMessage());
             } else {
@@ -253,9 +261,7 @@ public final class PartitionFailures {
 
     /** Takes a partition offline if its newest segment has lost its name. The next start would not find its records. */
     public void checkFiles(Partition partition, ShardTurn turn) {
-        if (table.online(partition.name()) == partition
-                && partition.log().hasLostActiveFile()
-                && !leaveToRepair(partition, turn)) {
+        if (partition.isOnline() && partition.log().hasLostActiveFile() && !leaveToRepair(partition, turn)) {
             IOException gone = new IOException(
                     partition.log().activeFile().path() + " was removed, moved or unmounted while in use");
             LOG.error("Took {} offline until the next start: {}", partition, gone.getMessage());
@@ -268,9 +274,7 @@ public final class PartitionFailures {
         PartitionLog log = partition.log();
         ActiveFile file = log.activeFile();
         long fromOffset = Math.max(file.baseOffset(), log.logStartOffset());
-        if (!partition.leadership().replicated()
-                || fromOffset >= log.logEndOffset()
-                || !file.isRemovedAlone(table.environment().disk())) {
+        if (!partition.leadership().replicated() || fromOffset >= log.logEndOffset() || !file.isRemovedAlone(disk)) {
             return false;
         }
         Optional<OffsetRange> known = log.coldReads().damageAt(fromOffset);

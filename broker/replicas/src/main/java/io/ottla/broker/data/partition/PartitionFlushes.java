@@ -1,8 +1,10 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.flush.FlushTask;
+import io.ottla.storage.segment.FileBudget;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +36,11 @@ final class PartitionFlushes {
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionFlushes.class);
 
-    private final PartitionTable table;
+    private final Shard shard;
+    private final PartitionFailures failures;
+    private final Burst burst;
+    private final FolderPaces paces;
+    private final FileBudget files;
     private final DiskWork threads;
     private final Map<Path, Folder> folders = new LinkedHashMap<>();
 
@@ -84,11 +90,11 @@ final class PartitionFlushes {
         }
 
         void noteBegun() {
-            beganMs = table.writes().nowMs();
+            beganMs = paces.nowMs();
         }
 
         void noteEnded() {
-            endedMs = table.writes().nowMs();
+            endedMs = paces.nowMs();
         }
 
         private void run() {
@@ -98,8 +104,18 @@ final class PartitionFlushes {
         }
     }
 
-    PartitionFlushes(PartitionTable table, DiskWork threads) {
-        this.table = table;
+    PartitionFlushes(
+            Shard shard,
+            PartitionFailures failures,
+            Burst burst,
+            FolderPaces paces,
+            FileBudget files,
+            DiskWork threads) {
+        this.shard = shard;
+        this.failures = failures;
+        this.burst = burst;
+        this.paces = paces;
+        this.files = files;
         this.threads = threads;
     }
 
@@ -123,9 +139,7 @@ final class PartitionFlushes {
     }
 
     private boolean hasRoom() {
-        return running.size() - inJournals < AT_A_TIME
-                && (inJournals < AT_A_TIME
-                        || inJournals < table.environment().files().budget().filesMax() / 2);
+        return running.size() - inJournals < AT_A_TIME && (inJournals < AT_A_TIME || inJournals < files.filesMax() / 2);
     }
 
     /** Runs {@code task} once, when the next flush has ended. */
@@ -167,7 +181,7 @@ final class PartitionFlushes {
         pausing.add(partition);
         turn.timers().at(turn.nowMs() + PAUSE_MS, nowMs -> {
             pausing.remove(partition);
-            table.touch(partition, turn);
+            burst.touch(partition, turn);
         });
     }
 
@@ -182,12 +196,12 @@ final class PartitionFlushes {
         Flush flush = new Flush(partition, task);
         flush.folder.running++;
         if (task.fitsJournal()) {
-            journaled = journaled == null ? new JournaledFlushes(table.shard(), this::ended) : journaled;
+            journaled = journaled == null ? new JournaledFlushes(shard, this::ended) : journaled;
             journaled.add(flush, turn);
             inJournals++;
         } else {
             threads.forFolder(FolderPaces.dirOf(partition))
-                    .submit(flush::run, outcome -> table.shard().sendEvenIfFull(later -> ended(flush, outcome, later)));
+                    .submit(flush::run, outcome -> shard.sendEvenIfFull(later -> ended(flush, outcome, later)));
         }
     }
 
@@ -198,21 +212,21 @@ final class PartitionFlushes {
         inJournals -= task.fitsJournal() ? 1 : 0;
         running.remove(task).complete(null);
         if (failure.isPresent()) {
-            table.failures().failed(partition, failure.get(), turn);
-        } else if (table.online(partition.name()) == partition) {
+            failures.failed(partition, failure.get(), turn);
+        } else if (partition.isOnline()) {
             partition.log().flushes().complete(task);
             if (flush.isAwaited) {
-                table.writes().paces().took(partition, DiskUse.SYNC, 0, flush.beganMs, flush.endedMs, turn);
-                table.writes().paces().waits(partition, DiskUse.SYNC, turn);
+                paces.took(partition, DiskUse.SYNC, 0, flush.beganMs, flush.endedMs, turn);
+                paces.waits(partition, DiskUse.SYNC, turn);
             }
             if (task.hasMissedFile()) {
-                table.failures().checkFiles(partition, turn);
+                failures.checkFiles(partition, turn);
             }
             if (task.isPostponed()) {
                 tryLater(partition, turn);
             } else {
                 // Answers the producers that waited for this flush, and starts the next one if it is due.
-                table.touch(partition, turn);
+                burst.touch(partition, turn);
             }
         }
         if (waiting > 0) {
@@ -227,8 +241,8 @@ final class PartitionFlushes {
         while ((hasRoom() || folder.running < FOR_EACH_FOLDER) && !folder.waiting.isEmpty()) {
             Partition partition = folder.waiting.removeFirst();
             waiting--;
-            if (table.online(partition.name()) == partition) {
-                table.failures().guarded(partition, turn, () -> begin(partition, turn));
+            if (partition.isOnline()) {
+                failures.guarded(partition, turn, () -> begin(partition, turn));
             }
         }
     }

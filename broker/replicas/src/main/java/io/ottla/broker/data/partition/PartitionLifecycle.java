@@ -19,7 +19,7 @@ public interface PartitionLifecycle {
     void opened(OpenedLog log, ShardTurn turn);
 
     /** Takes a partition offline because its log cannot be opened. Refuses the requests that wait for it. */
-    void openingFailed(TopicPartition name, ShardTurn turn);
+    void openingFailed(TopicPartition name);
 
     /**
      * Removes a partition that was deleted, or moved to other brokers. Returns it if it was open; the caller then owns

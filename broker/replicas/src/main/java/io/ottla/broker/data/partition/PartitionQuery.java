@@ -1,5 +1,6 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.broker.data.wait.EarlyRequests;
 import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
@@ -62,9 +63,9 @@ public final class PartitionQuery<I, A> {
                 items,
                 item -> partitions.ownerOf(partitionOf.apply(item)),
                 Gather.inSteps((turn, part, place) -> {
-                    PartitionTable table = partitions.tableOf(part.shard());
+                    ShardWiring wiring = partitions.wiringOf(part.shard());
                     I item = items.get(place);
-                    table.find(partitionOf.apply(item), new Found(item, table, turn, part, place));
+                    wiring.table().find(partitionOf.apply(item), new Found(item, wiring, turn, part, place));
                 }),
                 new Gather.Ending<>(whenAll, place -> failed.apply(ErrorCode.UNKNOWN_SERVER_ERROR), onFailure));
     }
@@ -72,14 +73,18 @@ public final class PartitionQuery<I, A> {
     private final class Found implements PartitionReceiver {
         private final I item;
         private final PartitionTable table;
+        private final PartitionFailures failures;
+        private final EarlyRequests early;
         private final ShardTurn turn;
         private final Gather.Part<A> part;
         private final int place;
         private boolean hasWaited;
 
-        private Found(I item, PartitionTable table, ShardTurn turn, Gather.Part<A> part, int place) {
+        private Found(I item, ShardWiring wiring, ShardTurn turn, Gather.Part<A> part, int place) {
             this.item = item;
-            this.table = table;
+            this.table = wiring.table();
+            this.failures = wiring.failures();
+            this.early = wiring.early();
             this.turn = turn;
             this.part = part;
             this.place = place;
@@ -90,12 +95,10 @@ public final class PartitionQuery<I, A> {
             if (!hasWaited && asking.isEarly(partition, item)) {
                 hasWaited = true;
                 int known = partition.leadership().epoch();
-                table.early().park(partition.name(), known, () -> table.find(partition.name(), this), turn);
+                early.park(partition.name(), known, () -> table.find(partition.name(), this), turn);
                 return;
             }
-            part.answer(
-                    place,
-                    table.failures().guardedRead(partition, turn, () -> asking.ask(partition, item, turn), failed));
+            part.answer(place, failures.guardedRead(partition, turn, () -> asking.ask(partition, item, turn), failed));
         }
 
         @Override

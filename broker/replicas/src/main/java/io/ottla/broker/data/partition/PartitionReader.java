@@ -5,7 +5,7 @@ import io.ottla.wire.api.ErrorCode;
 
 /**
  * Reads one partition when its records are in memory. If they are not, other threads first load them from disk.
- * Meanwhile, the partition's shard can serve other clients. {@link PartitionTable#read} calls the methods, on the
+ * Meanwhile, the partition's shard can serve other clients. {@link ColdReadGate#read} calls the methods, on the
  * shard's thread.
  */
 public interface PartitionReader {

@@ -18,6 +18,8 @@ public final class PartitionWrites {
     private static final int RUNNING_MAX = 256;
 
     private final PartitionTable table;
+    private final Burst burst;
+    private final DiskWork diskThreads;
     private final Map<BackgroundWrite, CompletableFuture<Void>> running = new HashMap<>();
     private final Map<Partition, Long> copiedBytes = new HashMap<>();
     private final FolderPaces paces;
@@ -28,8 +30,10 @@ public final class PartitionWrites {
     private long allCopiedBytes;
     private boolean isStopped;
 
-    PartitionWrites(PartitionTable table) {
+    PartitionWrites(PartitionTable table, Burst burst, DiskWork diskThreads) {
         this.table = table;
+        this.burst = burst;
+        this.diskThreads = diskThreads;
         this.paces = new FolderPaces(table.shard());
     }
 
@@ -91,7 +95,7 @@ public final class PartitionWrites {
     /** Writes the staged batches now, however slow the disk is. */
     public void writeNow(Partition partition, ShardTurn turn) {
         partition.writeStaged();
-        table.touch(partition, turn);
+        burst.touch(partition, turn);
     }
 
     private void writeInBackground(Partition partition) {
@@ -162,10 +166,10 @@ public final class PartitionWrites {
         Partition partition = timed.partition;
         running.remove(timed.write).complete(null);
         countCopies(partition, 0);
-        if (table.online(partition.name()) != partition || isStopped) {
+        if (!partition.isOnline() || isStopped) {
             return;
         }
-        table.touch(partition, turn);
+        burst.touch(partition, turn);
         if (timed.hasWritten && timed.counts) {
             paces.took(partition, DiskUse.WRITE, timed.bytes, timed.beganMs, timed.beganMs + stepMs, turn);
         }
@@ -179,7 +183,7 @@ public final class PartitionWrites {
 
     /** The threads for a partition's fsyncs. The calling thread takes their place once the broker stops, since they end. */
     public DiskWork syncersOf(Partition partition) {
-        return isStopped ? DiskWork::run : table.disk().forFolder(FolderPaces.dirOf(partition));
+        return isStopped ? DiskWork::run : diskThreads.forFolder(FolderPaces.dirOf(partition));
     }
 
     /** Begins no more writes in the background. Closing a log writes the rest. */

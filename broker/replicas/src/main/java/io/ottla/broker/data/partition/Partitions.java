@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 public final class Partitions {
     private final Shards shards;
-    private final List<PartitionTable> tables;
+    private final List<ShardWiring> wirings;
     /** Counts what clients write and read. Null unless the metrics are served. */
     private volatile TopicTraffic traffic;
 
@@ -40,10 +40,14 @@ public final class Partitions {
             DiskWork readers,
             Supplier<LogEnvironment> environments) {
         this.shards = shards;
-        this.tables = shards.all().stream()
-                .map(shard -> new PartitionTable(shard, knowledge, disk, readers, environments.get()))
+        this.wirings = shards.all().stream()
+                .map(shard ->
+                        new ShardWiring(shard, knowledge, disk, readers, environments.get(), this::expectsConsumers))
                 .toList();
-        tables.forEach(table -> table.environment().expireBy(table.shard()::expiryMs));
+    }
+
+    private boolean expectsConsumers() {
+        return zones.isPresent() && zones.get().redirectsConsumers();
     }
 
     /** The clock by which all shards go. */
@@ -53,7 +57,7 @@ public final class Partitions {
 
     /** The background work on all data folders. */
     public DiskJobs jobs() {
-        return tables.getFirst().environment().jobs();
+        return wirings.getFirst().environment().jobs();
     }
 
     /** The shard that owns the name, even if no such partition exists. */
@@ -63,7 +67,7 @@ public final class Partitions {
 
     /** The table of {@code shard}. Use it only on that shard's thread. */
     public PartitionTable tableOf(Shard shard) {
-        return tables.get(shard.index());
+        return wiringOf(shard).table();
     }
 
     /** The table that owns the name, even if no such partition exists. Use it only on its shard's thread. */
@@ -71,11 +75,20 @@ public final class Partitions {
         return tableOf(ownerOf(name));
     }
 
+    public ShardWiring wiringOf(Shard shard) {
+        return wirings.get(shard.index());
+    }
+
+    /** The wiring of the shard that owns the name, even if no such partition exists. */
+    public ShardWiring wiringOf(TopicPartition name) {
+        return wiringOf(ownerOf(name));
+    }
+
     /** Lets leaders ask {@code controller} for changes of their in-sync replicas from now on. */
     public void changeInSyncThrough(InSyncChanges.ToController controller) {
         InSyncChanges changes = new InSyncChanges(shards().getFirst(), controller);
         for (Shard shard : shards()) {
-            shard.send(turn -> tableOf(shard).replicated().askThrough(changes));
+            shard.send(turn -> wiringOf(shard).replicated().askThrough(changes));
         }
     }
 
@@ -101,7 +114,6 @@ public final class Partitions {
     /** Tells the clients of these partitions apart by their zones from now on. */
     public void serveBy(Zones given) {
         zones = Optional.of(given);
-        tables.forEach(table -> table.expectConsumersWhile(given::redirectsConsumers));
     }
 
     /** Empty if the broker has neither a rack nor a replica selector. */
@@ -119,7 +131,7 @@ public final class Partitions {
      * lags are measured at intervals. Any thread may read them, unlike the rest of a table.
      */
     public Map<Integer, Long> lagsOn(Shard shard) {
-        return tableOf(shard).replicated().lags();
+        return wiringOf(shard).replicated().lags();
     }
 
     public List<Shard> shards() {

@@ -84,7 +84,7 @@ public final class ProgressWaits {
     /**
      * Notes a change of a partition. Its alarms ring now, and the requests parked on it are asked at the end of the
      * burst. Each change of a partition's offsets or leadership must be followed by this call, usually by way of {@link
-     * PartitionTable#touch}.
+     * Burst#touch}.
      */
     public void changed(TopicPartition partition, ShardTurn turn) {
         alarms.changed(partition);

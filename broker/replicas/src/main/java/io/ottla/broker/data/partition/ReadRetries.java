@@ -21,12 +21,12 @@ final class ReadRetries {
     private static final int PIECE_BYTES = 1 << 20;
     private static final Logger LOG = LoggerFactory.getLogger(ReadRetries.class);
 
-    private final PartitionTable table;
+    private final ColdReadGate coldReads;
     private final Set<Partition> retried = new HashSet<>();
     private final LineLimit lines = new LineLimit(more -> LOG.info("{} more partitions are readable again", more));
 
-    ReadRetries(PartitionTable table) {
-        this.table = table;
+    ReadRetries(ColdReadGate coldReads) {
+        this.coldReads = coldReads;
     }
 
     /** Called after a read error. The retries go on until the log has none. */
@@ -39,8 +39,7 @@ final class ReadRetries {
     /** Reads a piece of the first read error from {@code fromOffset} on. After the last one, the next round waits. */
     private void retry(Partition partition, long fromOffset) {
         PartitionLog log = partition.log();
-        List<OffsetRange> errors =
-                table.online(partition.name()) == partition ? log.health().readErrors() : List.of();
+        List<OffsetRange> errors = partition.isOnline() ? log.health().readErrors() : List.of();
         if (errors.isEmpty()) {
             retried.remove(partition);
             return;
@@ -50,7 +49,7 @@ final class ReadRetries {
                 .findFirst()
                 .orElse(errors.getFirst());
         long startOffset = Math.max(error.fromOffset(), log.tier().localStartOffset());
-        table.coldReads().scrub(partition, startOffset, PIECE_BYTES, (read, turn) -> {
+        coldReads.scrub(partition, startOffset, PIECE_BYTES, (read, turn) -> {
             long readableOffset = read.damage().map(Damage::fromOffset).orElse(read.nextOffset());
             boolean isReadable = log.coldReads().isCurrent(read) && readableOffset > startOffset;
             if (isReadable) {

@@ -5,6 +5,7 @@ import io.ottla.broker.data.replica.InSyncAnswer;
 import io.ottla.broker.data.replica.InSyncChange;
 import io.ottla.broker.data.replica.InSyncChanges;
 import io.ottla.broker.data.replica.Replication;
+import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.AbsentLog;
 import io.ottla.storage.compaction.TombstoneHold;
@@ -40,7 +41,9 @@ public final class ReplicatedPartitions {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedPartitions.class);
 
-    private final PartitionTable table;
+    private final Shard shard;
+    private final PartitionFailures failures;
+    private final Burst burst;
     private final Set<Partition> led = new LinkedHashSet<>();
     /** The partitions that may need a note about an absent follower. A timer is set while there are any. */
     private final SequencedSet<Partition> incomplete = new LinkedHashSet<>();
@@ -61,8 +64,10 @@ public final class ReplicatedPartitions {
 
     private record Staged(Partition partition, AppendReply.Receiver receiver) {}
 
-    ReplicatedPartitions(PartitionTable table) {
-        this.table = table;
+    ReplicatedPartitions(Shard shard, PartitionFailures failures, Burst burst) {
+        this.shard = shard;
+        this.failures = failures;
+        this.burst = burst;
     }
 
     void askThrough(InSyncChanges way) {
@@ -119,7 +124,7 @@ public final class ReplicatedPartitions {
                 replication.noteAbsent(log.logEndOffset(), log.epochs().entries(), turn.steadyMs());
         change.ifPresent(wanted -> ask(partition, wanted, turn));
         if (!log.flushes().demand(replication.notedOffset())) {
-            table.touch(partition, turn);
+            burst.touch(partition, turn);
         }
         if (!replication.isEachAccountedFor()) {
             incomplete.add(partition);
@@ -148,7 +153,7 @@ public final class ReplicatedPartitions {
                 .ifPresent(change -> ask(partition, change, turn));
         boolean startChanges = replication.noteLogStart(follower, startOffset);
         if (partition.advance(turn.steadyMs()) || startChanges) {
-            table.touch(partition, turn);
+            burst.touch(partition, turn);
         }
         if (partition.log().health().isDamaged()) {
             giveUpLostStart(partition, turn);
@@ -172,7 +177,7 @@ public final class ReplicatedPartitions {
                     partition,
                     start,
                     before);
-            table.touch(partition, turn);
+            burst.touch(partition, turn);
         }
     }
 
@@ -198,8 +203,8 @@ public final class ReplicatedPartitions {
     void endWaits(ShardTurn turn) {
         isOver = true;
         for (Partition partition : List.copyOf(led)) {
-            table.failures().guarded(partition, turn, () -> {
-                table.finish(partition, turn);
+            failures.guarded(partition, turn, () -> {
+                burst.finishNow(partition, turn);
                 partition.fail(ErrorCode.NOT_LEADER_OR_FOLLOWER);
             });
         }
@@ -239,14 +244,14 @@ public final class ReplicatedPartitions {
                     partition.topicId(),
                     partition.name().partition(),
                     change,
-                    answer -> table.shard().sendEvenIfFull(later -> answered(partition, change, answer, later))));
+                    answer -> shard.sendEvenIfFull(later -> answered(partition, change, answer, later))));
         }
     }
 
     private void answered(Partition partition, InSyncChange change, InSyncAnswer answer, ShardTurn turn) {
         if (led.contains(partition)) {
             partition.replication().answered(change, answer);
-            table.touch(partition, turn);
+            burst.touch(partition, turn);
         }
     }
 
@@ -284,7 +289,7 @@ public final class ReplicatedPartitions {
                     });
             // The high watermark may have waited for a follower that had nearly caught up. If this follower lags now,
             // the high watermark rises without it.
-            table.touch(partition, turn);
+            burst.touch(partition, turn);
         }
         lags = Map.copyOf(found);
         dropped.forEach((id, partitions) -> LOG.warn(

@@ -14,7 +14,9 @@ import java.util.List;
  * request may be repeated. The log may take only a part of the range. The reply tells its end.
  */
 public final class RestoredAppend {
-    private final PartitionTable table;
+    private final PartitionFailures failures;
+    private final Burst burst;
+    private final ReplicatedPartitions replicated;
     private final Partition partition;
     private final RestoredRange range;
     private final ShardTurn turn;
@@ -24,8 +26,10 @@ public final class RestoredAppend {
     /** Null until the log refuses a batch. */
     private AppendReply refusal;
 
-    public RestoredAppend(PartitionTable table, Partition partition, RestoredRange range, ShardTurn turn) {
-        this.table = table;
+    public RestoredAppend(ShardWiring wiring, Partition partition, RestoredRange range, ShardTurn turn) {
+        this.failures = wiring.failures();
+        this.burst = wiring.burst();
+        this.replicated = wiring.replicated();
         this.partition = partition;
         this.range = range;
         this.turn = turn;
@@ -35,17 +39,17 @@ public final class RestoredAppend {
     public void run(ByteBuffer batches, AppendReply.Receiver to) {
         long endBefore = end();
         if (isAllowed()) {
-            table.failures().guarded(partition, turn, () -> stage(batches), this::diskFailed);
+            failures.guarded(partition, turn, () -> stage(batches), this::diskFailed);
         }
         // A refusal frees the request's memory, in which staged batches still lie. The next request will get it.
-        if (refusal != null && (end() <= endBefore || table.online(partition.name()) != partition)) {
+        if (refusal != null && (end() <= endBefore || !partition.isOnline())) {
             to.accept(refusal);
             return;
         }
         partition.awaitCommitOfStaged(to);
-        table.touch(partition, turn);
+        burst.touch(partition, turn);
         if (partition.replication() != null) {
-            table.replicated().staged(partition, to, turn);
+            replicated.staged(partition, to, turn);
         }
     }
 

@@ -16,12 +16,17 @@ import org.slf4j.LoggerFactory;
  * Applies retention to the logs of one shard. Once they have together deleted a step's worth of segments, all wait for
  * as long as that has taken, so that requests are served in between. Owned by the shard.
  */
-final class RetentionSteps {
+public final class RetentionSteps {
     private static final long PAUSE_MS_MAX = 200;
 
     private static final Logger LOG = LoggerFactory.getLogger(RetentionSteps.class);
 
     private final PartitionTable table;
+    private final PartitionFailures failures;
+    private final Burst burst;
+    private final PartitionWrites writes;
+    private final ShardFlushes flushes;
+    private final Preloads preloads;
     private final SequencedSet<Partition> waiting = new LinkedHashSet<>();
     private final Set<Partition> preloading = new HashSet<>();
 
@@ -30,12 +35,23 @@ final class RetentionSteps {
 
     private boolean pauses;
 
-    RetentionSteps(PartitionTable table) {
+    RetentionSteps(
+            PartitionTable table,
+            PartitionFailures failures,
+            Burst burst,
+            PartitionWrites writes,
+            ShardFlushes flushes,
+            Preloads preloads) {
         this.table = table;
+        this.failures = failures;
+        this.burst = burst;
+        this.writes = writes;
+        this.flushes = flushes;
+        this.preloads = preloads;
     }
 
-    /** Like {@link #apply}, but first lets another thread read the pages that the deletion will use. */
-    void applyAfter(Preloads preloads, Partition partition, ShardTurn turn) {
+    /** Like {@link #apply}, for a routine deletion: another thread first reads the pages that the deletion will use. */
+    public void applySoon(Partition partition, ShardTurn turn) {
         Optional<Preload> preload = preloadOf(partition, turn.nowMs());
         if (preload.isEmpty()) {
             apply(partition, turn);
@@ -58,12 +74,13 @@ final class RetentionSteps {
     }
 
     private void applyIfOnline(Partition partition, ShardTurn turn) {
-        if (table.online(partition.name()) == partition && !table.isClosing()) {
-            table.failures().guarded(partition, turn, () -> apply(partition, turn));
+        if (partition.isOnline() && !table.isClosing()) {
+            failures.guarded(partition, turn, () -> apply(partition, turn));
         }
     }
 
-    void apply(Partition partition, ShardTurn turn) {
+    /** Deletes the segments that a log need not keep, in steps if they are many. Only its leader moves the start of a log. */
+    public void apply(Partition partition, ShardTurn turn) {
         if (pauses || step(partition, turn)) {
             waiting.add(partition);
         }
@@ -105,9 +122,9 @@ final class RetentionSteps {
         // LogRetention also writes the staged batches. But if they cannot be written, for example to a
         // full disk, only the partition sends an error to their producers.
         if (!partition.log().writes().isUnderWay()) {
-            table.writes().write(partition, turn);
+            writes.write(partition, turn);
         }
-        table.flushIfDue(partition, turn);
+        flushes.flushIfDue(partition, turn);
         try {
             int segments = partition.log().segmentCount();
             LogRetention retention = partition.log().retention();
@@ -116,7 +133,7 @@ final class RetentionSteps {
                     : retention.applyAsFollower(turn.nowMs());
             deletedSegments += deleted;
             if (deleted > 0 || partition.log().segmentCount() > segments) {
-                table.touch(partition, turn);
+                burst.touch(partition, turn);
             }
             return retention.isUnfinished();
         } catch (Shortage shortage) {

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.read.ColdReads;
@@ -13,7 +14,8 @@ import java.util.function.Consumer;
  * gets a storage error. Its retry gets the records before the damage, and the others after the repair. Owned by a shard.
  */
 public final class SliceChecks {
-    private final PartitionTable table;
+    private final Shard shard;
+    private final ColdReadGate coldReads;
     private final DiskWork threads;
     private boolean isStopped;
 
@@ -24,8 +26,9 @@ public final class SliceChecks {
         OUTDATED
     }
 
-    SliceChecks(PartitionTable table, DiskWork threads) {
-        this.table = table;
+    SliceChecks(Shard shard, ColdReadGate coldReads, DiskWork threads) {
+        this.shard = shard;
+        this.coldReads = coldReads;
         this.threads = threads;
     }
 
@@ -49,8 +52,7 @@ public final class SliceChecks {
             boolean isCurrent = partition.log().coldReads() == reads && reads.rewrites() == rewrites;
             then.accept(isCurrent ? verdictOf(partition, check) : Verdict.OUTDATED);
         };
-        threads.forFolder(FolderPaces.dirOf(partition))
-                .submit(check::runElsewhere, _ -> table.shard().sendEvenIfFull(end));
+        threads.forFolder(FolderPaces.dirOf(partition)).submit(check::runElsewhere, _ -> shard.sendEvenIfFull(end));
     }
 
     /** Checks a slice on the shard, for a reader that cannot pause. Releases the slice if it is damaged. */
@@ -65,12 +67,12 @@ public final class SliceChecks {
     }
 
     private Verdict verdictOf(Partition partition, SliceCheck check) {
-        if (check.foundDamage() && table.online(partition.name()) == partition) {
+        if (check.foundDamage() && partition.isOnline()) {
             PartitionLog log = partition.log();
             log.coldReads().distrust();
             // The reader may go on at another replica, so the repair must not wait for its retry.
             if (check.fromOffset() >= log.tier().localStartOffset() && check.fromOffset() < log.logEndOffset()) {
-                table.coldReads().scrub(partition, check.fromOffset(), check.bytes(), (_, _) -> {});
+                coldReads.scrub(partition, check.fromOffset(), check.bytes(), (_, _) -> {});
             }
         }
         return check.foundDamage() ? Verdict.DAMAGED : Verdict.SOUND;

@@ -50,15 +50,16 @@ public final class SlowDisks {
     /** Lets the shards time their disks from now on. */
     public void watch(Partitions partitions) {
         for (Shard shard : shards.all()) {
-            shard.sendEvenIfFull(turn -> partitions.tableOf(shard).writes().reportTo(this));
+            shard.sendEvenIfFull(turn -> partitions.wiringOf(shard).writes().reportTo(this));
         }
     }
 
     /** Lets the replicas in the folders of these files step aside. Call this at intervals, and once more without files. */
     public static void leaveHungFolders(Partitions partitions, List<Path> files) {
         for (Shard shard : partitions.shards()) {
-            PartitionTable table = partitions.tableOf(shard);
-            shard.sendEvenIfFull(turn -> table.writes().paces().noteHung(files, table.allUnsorted(), turn));
+            ShardWiring wiring = partitions.wiringOf(shard);
+            shard.sendEvenIfFull(
+                    turn -> wiring.paces().noteHung(files, wiring.table().allUnsorted(), turn));
         }
     }
 

@@ -1,7 +1,9 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.job.DiskJobs;
 import io.ottla.storage.job.DiskShare;
 import io.ottla.storage.log.read.ColdRead;
 import java.nio.file.Path;
@@ -28,7 +30,9 @@ final class TimedReads {
 
     private static final long NOT_YET = Long.MAX_VALUE;
 
-    private final PartitionTable table;
+    private final Shard shard;
+    private final FolderPaces paces;
+    private final DiskJobs jobs;
     private final DiskWork threads;
     private final Set<Read> open = new LinkedHashSet<>();
 
@@ -75,7 +79,7 @@ final class TimedReads {
         }
 
         void run() {
-            beganMs = paces().nowMs();
+            beganMs = paces.nowMs();
             work.run();
         }
 
@@ -89,24 +93,22 @@ final class TimedReads {
         }
 
         void count(long bytes, long untilMs, ShardTurn turn) {
-            paces().took(partition, DiskUse.READ, bytes, uncountedFromMs(), untilMs, turn);
+            paces.took(partition, DiskUse.READ, bytes, uncountedFromMs(), untilMs, turn);
             countedToMs = untilMs;
         }
     }
 
-    TimedReads(PartitionTable table, DiskWork threads) {
-        this.table = table;
+    TimedReads(Shard shard, FolderPaces paces, DiskJobs jobs, DiskWork threads) {
+        this.shard = shard;
+        this.paces = paces;
+        this.jobs = jobs;
         this.threads = threads;
-    }
-
-    private FolderPaces paces() {
-        return table.writes().paces();
     }
 
     /** Runs a read that a client waits for. The shard then gets {@code ended}. */
     void runAwaited(Partition partition, ColdRead work, Kind kind, ShardMessage ended) {
         Read read = new Read(partition, work, ended);
-        read.awaitedSinceMs = paces().nowMs();
+        read.awaitedSinceMs = paces.nowMs();
         run(read, kind);
     }
 
@@ -128,7 +130,7 @@ final class TimedReads {
             return false;
         }
         ahead.joined.add(ended);
-        ahead.awaitedSinceMs = Math.min(ahead.awaitedSinceMs, paces().nowMs());
+        ahead.awaitedSinceMs = Math.min(ahead.awaitedSinceMs, paces.nowMs());
         if (ahead.queue != null) {
             ahead.queue.promote(ahead);
         }
@@ -144,7 +146,7 @@ final class TimedReads {
         open.add(read);
         if (!isLookDue) {
             isLookDue = true;
-            table.shard().sendEvenIfFull(this::lookLater);
+            shard.sendEvenIfFull(this::lookLater);
         }
         Path dir = FolderPaces.dirOf(read.partition);
         if (kind != Kind.URGENT) {
@@ -156,23 +158,22 @@ final class TimedReads {
     }
 
     private HistoryQueue<Read> newQueue(Path dir, Kind kind) {
-        Optional<DiskShare> pace =
-                kind == Kind.COPY ? Optional.of(table.environment().jobs().shareOf(dir)) : Optional.empty();
+        Optional<DiskShare> pace = kind == Kind.COPY ? Optional.of(jobs.shareOf(dir)) : Optional.empty();
         return new HistoryQueue<>(pace, due -> start(due, threads.forHistory(dir)));
     }
 
     private void start(Read read, DiskWork pool) {
         pool.submit(read::run, outcome -> {
-            read.endedMs = paces().nowMs();
-            table.shard().sendEvenIfFull(read.ended);
-            table.shard().sendEvenIfFull(turn -> noteEnded(read, turn));
+            read.endedMs = paces.nowMs();
+            shard.sendEvenIfFull(read.ended);
+            shard.sendEvenIfFull(turn -> noteEnded(read, turn));
         });
     }
 
     private void noteEnded(Read read, ShardTurn turn) {
         open.remove(read);
         aheads.remove(read.partition, read);
-        read.joined.forEach(table.shard()::sendEvenIfFull);
+        read.joined.forEach(shard::sendEvenIfFull);
         if (read.queue != null) {
             read.queue.ended(read.work.readBytes(), turn);
         }
@@ -186,7 +187,7 @@ final class TimedReads {
     }
 
     private void look(ShardTurn turn) {
-        long nowMs = paces().nowMs();
+        long nowMs = paces.nowMs();
         long overdueMs = nowMs - DiskUse.READ.verySlowMs;
         stuckDirs.clear();
         for (Read read : open) {
@@ -199,8 +200,8 @@ final class TimedReads {
             if (read.queue != null && read.awaitedSinceMs <= nowMs - PACED_MS_MAX) {
                 read.queue.start(read);
             }
-            if (read.holdsUpClientSince(overdueMs) && table.online(read.partition.name()) == read.partition) {
-                paces().waits(read.partition, DiskUse.READ, turn);
+            if (read.holdsUpClientSince(overdueMs) && read.partition.isOnline()) {
+                paces.waits(read.partition, DiskUse.READ, turn);
             }
         }
         isLookDue = !open.isEmpty();

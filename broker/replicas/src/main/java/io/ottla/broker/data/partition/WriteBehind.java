@@ -23,6 +23,8 @@ final class WriteBehind implements LogEnvironment.Writebacks {
     private static final int CACHE_PER_BACKLOG = 8;
 
     private final PartitionTable table;
+    private final LogEnvironment environment;
+    private final DiskWork diskThreads;
 
     /** The folders at work on history. Each takes one thread at a time. */
     private final Map<Path, Backlog> backlogs = new HashMap<>();
@@ -37,8 +39,10 @@ final class WriteBehind implements LogEnvironment.Writebacks {
         private long bytes;
     }
 
-    WriteBehind(PartitionTable table) {
+    WriteBehind(PartitionTable table, LogEnvironment environment, DiskWork diskThreads) {
         this.table = table;
+        this.environment = environment;
+        this.diskThreads = diskThreads;
     }
 
     @Override
@@ -56,12 +60,11 @@ final class WriteBehind implements LogEnvironment.Writebacks {
     }
 
     private SteadyWriteback newSteadyWriteback(Path dir) {
-        return new SteadyWriteback(
-                table.environment().dirtyBytesMax(), table.shard(), table.disk().forHistory(dir));
+        return new SteadyWriteback(environment.dirtyBytesMax(), table.shard(), diskThreads.forHistory(dir));
     }
 
     private long cachedBytes() {
-        return table.environment().cacheClock().cachedBytes();
+        return environment.cacheClock().cachedBytes();
     }
 
     private static long chunkBytesOf(WrittenRange range) {
@@ -89,7 +92,7 @@ final class WriteBehind implements LogEnvironment.Writebacks {
             runFirst(dir, backlog);
         };
         Runnable task = backlog.writebacks.element()::wroteHistory;
-        table.disk().forHistory(dir).submit(task, outcome -> table.shard().sendEvenIfFull(next));
+        diskThreads.forHistory(dir).submit(task, outcome -> table.shard().sendEvenIfFull(next));
     }
 
     void stop() {

@@ -5,7 +5,8 @@ import io.ottla.broker.data.follow.ShardFollower;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.PartitionFailures;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.partition.PartitionLog;
@@ -27,7 +28,7 @@ final class GapCheck {
 
     private final Partition partition;
     private final ClusterViews views;
-    private final PartitionTable table;
+    private final PartitionFailures failures;
     private final ShardFollower follower;
     private final RangeReads reads;
     private final RepairNews news;
@@ -49,7 +50,8 @@ final class GapCheck {
             ShardTurn turn) {
         this.partition = partition;
         this.views = service.views();
-        this.table = service.partitions().tableOf(partition.name());
+        ShardWiring wiring = service.partitions().wiringOf(partition.name());
+        this.failures = wiring.failures();
         this.follower = follower;
         this.reads = reads;
         this.news = news;
@@ -102,13 +104,12 @@ final class GapCheck {
     }
 
     private void answered(Question about, int replicaId, RangeReads.Extent answer) {
-        if (table.online(partition.name()) != partition
-                || !partition.log().health().doubtedGaps().contains(about.gap)) {
+        if (!partition.isOnline() || !partition.log().health().doubtedGaps().contains(about.gap)) {
             return;
         }
         boolean hasBatch = answer.firstOffset() != Long.MAX_VALUE;
         if (answer.firstOffset() < about.gap.toOffset()) {
-            table.failures().lost(partition, about.gap, replicaId, turn);
+            failures.lost(partition, about.gap, replicaId, turn);
             partition.log().health().endDoubt(about.gap);
         } else if (hasBatch || partition.leadership().leads()) {
             // A leader that throttles its follower sends no batch either.

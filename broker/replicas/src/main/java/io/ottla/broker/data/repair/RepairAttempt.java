@@ -2,8 +2,12 @@ package io.ottla.broker.data.repair;
 
 import io.ottla.broker.data.follow.RangeReads;
 import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.data.partition.Burst;
+import io.ottla.broker.data.partition.DiskWork;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.PartitionFailures;
+import io.ottla.broker.data.partition.ShardWiring;
+import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.job.DiskJob;
@@ -11,6 +15,7 @@ import io.ottla.storage.log.CompactionMarks;
 import io.ottla.storage.log.GapSource;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.log.environment.PendingDeletions;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.repair.SegmentRepair;
@@ -38,7 +43,11 @@ final class RepairAttempt {
     private final Partition partition;
     private final PartitionLog log;
     private final PartitionService service;
-    private final PartitionTable table;
+    private final Shard shard;
+    private final PartitionFailures failures;
+    private final Burst burst;
+    private final LogEnvironment environment;
+    private final DiskWork diskThreads;
     private final ShardTurn turn;
     private final DiskJob job;
     private final Sources sources;
@@ -64,7 +73,12 @@ final class RepairAttempt {
         this.partition = partition;
         this.log = partition.log();
         this.service = service;
-        this.table = service.partitions().tableOf(partition.name());
+        ShardWiring wiring = service.partitions().wiringOf(partition.name());
+        this.shard = wiring.shard();
+        this.failures = wiring.failures();
+        this.burst = wiring.burst();
+        this.environment = wiring.environment();
+        this.diskThreads = wiring.diskThreads();
         this.turn = turn;
         this.job = job;
         this.sources = sources;
@@ -95,7 +109,7 @@ final class RepairAttempt {
     }
 
     private boolean isOpen() {
-        return table.online(partition.name()) == partition && partition.log() == log;
+        return partition.isOnline() && partition.log() == log;
     }
 
     private boolean hasEnded() {
@@ -109,11 +123,11 @@ final class RepairAttempt {
     private void run(Supplier<Next> step) {
         int bytesBefore = repair.writtenBytes();
         AtomicReference<Next> next = new AtomicReference<>();
-        table.disk()
+        diskThreads
                 .forFolder(log.folder().getParent())
                 .submit(
                         () -> next.set(step.get()),
-                        failure -> table.shard().sendEvenIfFull(later -> {
+                        failure -> shard.sendEvenIfFull(later -> {
                             if (failure.isPresent()) {
                                 stepFailed(failure.get());
                             } else {
@@ -131,7 +145,7 @@ final class RepairAttempt {
         if (!(failure instanceof StorageFailure refused)) {
             LOG.warn("Could not write a repaired segment of {}", partition, failure);
         } else if (isOpen() && refused.outlastsItsFiles()) {
-            table.failures().failed(partition, refused, turn);
+            failures.failed(partition, refused, turn);
         }
         end(new RepairOutcome.Interrupted());
     }
@@ -184,7 +198,7 @@ final class RepairAttempt {
         if (!repair.takesAll()) {
             String description = "Its repair has found that no other replica delivers them";
             Damage damage = new Damage(wanted.fromOffset(), wanted.toOffset(), description, repair.isReadError());
-            table.failures().damaged(partition, damage, turn);
+            failures.damaged(partition, damage, turn);
         }
         end(new RepairOutcome.NoSource(wanted.fromOffset()));
     }
@@ -212,11 +226,11 @@ final class RepairAttempt {
             if (!isStale
                     && (log.highWatermark() < sourceHighWatermark
                             || !log.flushes().demand(sourceHighWatermark))) {
-                table.touch(partition, turn);
+                burst.touch(partition, turn);
                 proceedAfter(WAIT_MS, Next.SWAP);
                 return;
             }
-            if (!table.failures().guarded(partition, turn, () -> adoptMarks(isStale), () -> false)) {
+            if (!failures.guarded(partition, turn, () -> adoptMarks(isStale), () -> false)) {
                 end(new RepairOutcome.Interrupted());
                 return;
             }
@@ -236,46 +250,45 @@ final class RepairAttempt {
         if (hasEnded()) {
             return;
         }
-        if (!table.environment().files().canOpen(log.activeFile().path())) {
+        if (!environment.files().canOpen(log.activeFile().path())) {
             proceedAfter(WAIT_MS, Next.SWAP);
             return;
         }
-        boolean isDone = table.failures()
-                .guarded(
-                        partition,
-                        turn,
-                        () -> log.repairs().finish(repair, sourceMarks.cleanedOffset(), turn.nowMs()),
-                        () -> false);
+        boolean isDone = failures.guarded(
+                partition,
+                turn,
+                () -> log.repairs().finish(repair, sourceMarks.cleanedOffset(), turn.nowMs()),
+                () -> false);
         if (!isDone) {
             then.accept(new RepairOutcome.Interrupted());
             return;
         }
-        table.touch(partition, turn);
+        burst.touch(partition, turn);
         // The segments that a rebuild replaces would otherwise pile up to a second log.
         List<PendingDeletions.Deletion> replaced = log.health().rebuild().isPresent()
-                ? table.environment().deletions().takeEarly(deletion -> deletion.isIn(log.folder()))
+                ? environment.deletions().takeEarly(deletion -> deletion.isIn(log.folder()))
                 : List.of();
-        Disk disk = table.environment().disk();
-        table.disk()
+        Disk disk = environment.disk();
+        diskThreads
                 .forFolder(log.folder().getParent())
                 .submit(
                         () -> replaced.forEach(deletion -> deletion.run(disk)),
-                        failure -> table.shard().sendEvenIfFull(later -> {
-                            failure.ifPresent(cause -> table.failures().failed(partition, cause, later));
+                        failure -> shard.sendEvenIfFull(later -> {
+                            failure.ifPresent(cause -> failures.failed(partition, cause, later));
                             then.accept(new RepairOutcome.Advanced());
                         }));
     }
 
     /** Changes what the next attempt does, and ends this one. */
     private void change(Runnable work) {
-        table.failures().guarded(partition, turn, work);
+        failures.guarded(partition, turn, work);
         end(new RepairOutcome.Interrupted());
     }
 
     /** The next start deletes the files of a log that is closed. */
     private void end(RepairOutcome outcome) {
         if (isOpen()) {
-            table.failures().guarded(partition, turn, () -> log.repairs().discard(repair));
+            failures.guarded(partition, turn, () -> log.repairs().discard(repair));
         }
         then.accept(outcome);
     }

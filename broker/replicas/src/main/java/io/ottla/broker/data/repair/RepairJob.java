@@ -1,8 +1,10 @@
 package io.ottla.broker.data.repair;
 
 import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.data.partition.Burst;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.PartitionFailures;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.job.DiskJob;
 import io.ottla.storage.job.JobKind;
@@ -23,7 +25,8 @@ final class RepairJob {
 
     private final Partition partition;
     private final PartitionService service;
-    private final PartitionTable table;
+    private final PartitionFailures failures;
+    private final Burst burst;
     private final ShardTurn turn;
     private final Supplier<RepairAttempt.Sources> newSources;
 
@@ -44,7 +47,9 @@ final class RepairJob {
             Partition partition, PartitionService service, ShardTurn turn, Supplier<RepairAttempt.Sources> newSources) {
         this.partition = partition;
         this.service = service;
-        this.table = service.partitions().tableOf(partition.name());
+        ShardWiring wiring = service.partitions().wiringOf(partition.name());
+        this.failures = wiring.failures();
+        this.burst = wiring.burst();
         this.turn = turn;
         this.newSources = newSources;
     }
@@ -94,9 +99,7 @@ final class RepairJob {
 
     private void prepare(Consumer<RepairOutcome> then) {
         PartitionLog log = partition.log();
-        if (isClosed
-                || table.online(partition.name()) != partition
-                || log.repairs().due().isEmpty()) {
+        if (isClosed || !partition.isOnline() || log.repairs().due().isEmpty()) {
             then.accept(new RepairOutcome.Interrupted());
             return;
         }
@@ -114,7 +117,7 @@ final class RepairJob {
         } else if (repairs.isInActiveSegment()
                 || !log.flushes().demand(repairs.endOffset())
                 || log.compactor().isRunning()) {
-            table.touch(partition, turn);
+            burst.touch(partition, turn);
             turn.timers().at(turn.nowMs() + WAIT_MS, nowMs -> prepare(then));
         } else {
             long sizeBytes = repairs.sizeBytes();
@@ -128,11 +131,11 @@ final class RepairJob {
 
     private void endOrRoll(Consumer<RepairOutcome> then) {
         PartitionLog log = partition.log();
-        if (table.failures().guarded(partition, turn, () -> log.rebuilds().tryToEnd(turn.nowMs()), () -> false)) {
+        if (failures.guarded(partition, turn, () -> log.rebuilds().tryToEnd(turn.nowMs()), () -> false)) {
             if (sources.ofRebuild().isStale()) {
                 sources.ofRebuild().resumeFollower();
             }
-            table.touch(partition, turn);
+            burst.touch(partition, turn);
             then.accept(new RepairOutcome.Advanced());
         } else if (roll() && !log.repairs().isInActiveSegment()) {
             prepare(then);
@@ -143,12 +146,11 @@ final class RepairJob {
 
     /** Returns false if the partition is offline, or has nothing left to repair. */
     private boolean roll() {
-        if (table.online(partition.name()) == partition) {
-            table.failures().guarded(partition, turn, () -> partition.log().roll(turn.nowMs()));
-            table.touch(partition, turn);
+        if (partition.isOnline()) {
+            failures.guarded(partition, turn, () -> partition.log().roll(turn.nowMs()));
+            burst.touch(partition, turn);
         }
-        return table.online(partition.name()) == partition
-                && partition.log().repairs().due().isPresent();
+        return partition.isOnline() && partition.log().repairs().due().isPresent();
     }
 
     /** Closes an active segment whose file was removed, since the next start would miss each record that it takes. */
@@ -161,7 +163,7 @@ final class RepairJob {
         }
         log.health().noteDamage(fromOffset, log.logEndOffset());
         if (roll() && log.activeFile().baseOffset() > baseOffset) {
-            table.failures().guarded(partition, turn, () -> log.repairs().replaceRemovedFile(baseOffset));
+            failures.guarded(partition, turn, () -> log.repairs().replaceRemovedFile(baseOffset));
         }
     }
 

@@ -3,8 +3,8 @@ package io.ottla.broker.data.repair;
 import io.ottla.broker.data.follow.CopiedPartitions;
 import io.ottla.broker.data.follow.RangeReads;
 import io.ottla.broker.data.logs.PartitionService;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.repair.ReplicaStatus.State;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.metrics.MetricName;
@@ -35,9 +35,9 @@ public final class Repairs {
         Counter repaired = metrics.counter(MetricName.of("replica_repairs_total"));
         List<ShardRepairs> shards = new ArrayList<>();
         for (Shard shard : service.partitions().shards()) {
-            PartitionTable table = service.partitions().tableOf(shard);
-            RepairNews news = new RepairNews(repaired, table.writes().paces());
-            ShardRepairs repairs = new ShardRepairs(service, table, copied.on(shard), reads, news);
+            ShardWiring wiring = service.partitions().wiringOf(shard);
+            RepairNews news = new RepairNews(repaired, wiring.paces());
+            ShardRepairs repairs = new ShardRepairs(service, wiring, copied.on(shard), reads, news);
             shard.sendEvenIfFull(repairs::start);
             shards.add(repairs);
         }

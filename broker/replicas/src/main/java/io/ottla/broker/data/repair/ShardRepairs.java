@@ -4,9 +4,13 @@ import io.ottla.broker.data.follow.RangeReads;
 import io.ottla.broker.data.follow.ShardFollower;
 import io.ottla.broker.data.follow.StuckFollowers;
 import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.data.partition.ColdReadGate;
+import io.ottla.broker.data.partition.FolderPaces;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.PartitionWatcher;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.OffsetRange;
@@ -26,6 +30,9 @@ final class ShardRepairs implements PartitionWatcher, StuckFollowers {
 
     private final PartitionService service;
     private final PartitionTable table;
+    private final PartitionFailures failures;
+    private final FolderPaces paces;
+    private final ColdReadGate coldReads;
     private final ShardFollower follower;
     private final RangeReads reads;
     private final RepairNews news;
@@ -36,9 +43,12 @@ final class ShardRepairs implements PartitionWatcher, StuckFollowers {
     private volatile List<ReplicaStatus> statuses = List.of();
 
     ShardRepairs(
-            PartitionService service, PartitionTable table, ShardFollower follower, RangeReads reads, RepairNews news) {
+            PartitionService service, ShardWiring wiring, ShardFollower follower, RangeReads reads, RepairNews news) {
         this.service = service;
-        this.table = table;
+        this.table = wiring.table();
+        this.failures = wiring.failures();
+        this.paces = wiring.paces();
+        this.coldReads = wiring.coldReads();
         this.follower = follower;
         this.reads = reads;
         this.news = news;
@@ -47,14 +57,11 @@ final class ShardRepairs implements PartitionWatcher, StuckFollowers {
     void start(ShardTurn turn) {
         onNoRoom = partition ->
                 watch(partition, turn).machine().refused(partition.log().logEndOffset(), turn.steadyMs());
-        table.failures().onDamage(this::watch);
-        table.failures()
-                .onLackOfRemoteRecords((partition, mayLead, now) ->
-                        watch(partition, now).machine().lackedRemote(mayLead, now.steadyMs()));
-        table.writes()
-                .paces()
-                .onTooSlow((partition, now) -> watch(partition, now).machine().crawled(now.steadyMs()));
-        table.coldReads().skipBy((partition, damage, offset) -> {
+        failures.onDamage(this::watch);
+        failures.onLackOfRemoteRecords(
+                (partition, mayLead, now) -> watch(partition, now).machine().lackedRemote(mayLead, now.steadyMs()));
+        paces.onTooSlow((partition, now) -> watch(partition, now).machine().crawled(now.steadyMs()));
+        coldReads.skipBy((partition, damage, offset) -> {
             TroubledReplica one = troubled.get(partition.name());
             return one != null && one.maySkip(damage, offset);
         });
@@ -69,7 +76,7 @@ final class ShardRepairs implements PartitionWatcher, StuckFollowers {
 
     @Override
     public void beganRebuild(Partition partition, ShardTurn turn) {
-        if (table.online(partition.name()) == partition) {
+        if (partition.isOnline()) {
             watch(partition, turn);
         }
     }
@@ -148,7 +155,7 @@ final class ShardRepairs implements PartitionWatcher, StuckFollowers {
             return;
         }
         troubled.values().stream()
-                .filter(one -> !isOnline(one) || one.isOver())
+                .filter(one -> !one.partition().isOnline() || one.isOver())
                 .toList()
                 .forEach(one -> gone(one.partition().name()));
         if (!troubled.isEmpty()) {
@@ -158,9 +165,5 @@ final class ShardRepairs implements PartitionWatcher, StuckFollowers {
         statuses = Stream.concat(
                         news.latestRepairs(), troubled.values().stream().flatMap(one -> one.status().stream()))
                 .toList();
-    }
-
-    private boolean isOnline(TroubledReplica one) {
-        return table.online(one.partition().name()) == one.partition();
     }
 }

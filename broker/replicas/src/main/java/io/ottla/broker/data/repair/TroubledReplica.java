@@ -3,9 +3,15 @@ package io.ottla.broker.data.repair;
 import io.ottla.broker.data.follow.RangeReads;
 import io.ottla.broker.data.follow.ShardFollower;
 import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.data.partition.Burst;
+import io.ottla.broker.data.partition.ColdReadGate;
 import io.ottla.broker.data.partition.Fitness;
+import io.ottla.broker.data.partition.FolderPaces;
+import io.ottla.broker.data.partition.HandOvers;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.PartitionFailures;
+import io.ottla.broker.data.partition.ReplicatedPartitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.repair.Situation.Flaw;
 import io.ottla.broker.data.repair.TroubleMachine.Action;
 import io.ottla.broker.shard.ShardTurn;
@@ -23,7 +29,12 @@ import java.util.function.Consumer;
 final class TroubledReplica {
     private final Partition partition;
     private final PartitionService service;
-    private final PartitionTable table;
+    private final PartitionFailures failures;
+    private final Burst burst;
+    private final FolderPaces paces;
+    private final ColdReadGate coldReads;
+    private final ReplicatedPartitions replicated;
+    private final HandOvers handOvers;
     private final ShardFollower follower;
     private final RepairNews news;
     private final ShardTurn turn;
@@ -49,7 +60,13 @@ final class TroubledReplica {
             ShardTurn turn) {
         this.partition = partition;
         this.service = service;
-        this.table = service.partitions().tableOf(partition.name());
+        ShardWiring wiring = service.partitions().wiringOf(partition.name());
+        this.failures = wiring.failures();
+        this.burst = wiring.burst();
+        this.paces = wiring.paces();
+        this.coldReads = wiring.coldReads();
+        this.replicated = wiring.replicated();
+        this.handOvers = wiring.handOvers();
         this.follower = follower;
         this.news = news;
         this.turn = turn;
@@ -143,21 +160,17 @@ final class TroubledReplica {
     /** Returns false if the partition is offline. */
     private boolean prepareLog() {
         PartitionLog log = partition.log();
-        if (isOnline() && partition.leadership().replicated()) {
+        if (partition.isOnline() && partition.leadership().replicated()) {
             job.closeRemovedSegment();
         }
         // A leader's own records are the partition's.
         boolean keepsOwn = !partition.leadership().replicated()
                 || (partition.leadership().leads()
                         && log.rebuilds().unfitRange().isEmpty());
-        if (isOnline() && keepsOwn && log.rebuilds().fetches()) {
-            table.failures().guarded(partition, turn, log.rebuilds()::stopFetching);
+        if (partition.isOnline() && keepsOwn && log.rebuilds().fetches()) {
+            failures.guarded(partition, turn, log.rebuilds()::stopFetching);
         }
-        return isOnline();
-    }
-
-    private boolean isOnline() {
-        return table.online(partition.name()) == partition;
+        return partition.isOnline();
     }
 
     private Situation situation(Peers peers) {
@@ -171,9 +184,9 @@ final class TroubledReplica {
         // A stale follower does not fetch, so its high watermark stands still. Its leader delivers only committed
         // records.
         boolean isCommitted = machine.isStaleIn(partition.leadership().epoch()) || due.isEmpty() || !awaitsCommit();
-        boolean isSlow = table.writes().paces().isTooSlow(partition);
+        boolean isSlow = paces.isTooSlow(partition);
         // Without proof that other brokers are faster, a slow replica must not leave a partition to a single disk.
-        boolean isOutpaced = table.writes().paces().isOutpaced(partition);
+        boolean isOutpaced = paces.isOutpaced(partition);
         int leastInSync = isSlow && !isOutpaced ? 2 : 1;
         Situation.Disk otherwise = log.space().isShort(turn.nowMs()) ? Situation.Disk.FULL : Situation.Disk.FINE;
         return new Situation(
@@ -194,7 +207,11 @@ final class TroubledReplica {
                         .filter(MetadataVersion::hasDirectoryAssignment)
                         .isPresent(),
                 new Situation.Comparison(
-                        Fitness.of(partition, table, isSlow ? Fitness.Writes.SLOW : Fitness.Writes.QUICK, turn.nowMs()),
+                        Fitness.of(
+                                partition,
+                                coldReads.sources(),
+                                isSlow ? Fitness.Writes.SLOW : Fitness.Writes.QUICK,
+                                turn.nowMs()),
                         search.responses(peers.known().leaderEpoch()),
                         isOutpaced));
     }
@@ -214,8 +231,7 @@ final class TroubledReplica {
             case HOLD -> follower.hold(partition, () -> machine.done(began));
             case RELEASE -> follower.release(partition, turn);
             case STEP_ASIDE ->
-                table.handOvers()
-                        .begin(partition, now.partition().partitionEpoch(), turn, () -> stepAside(now, successors));
+                handOvers.begin(partition, now.partition().partitionEpoch(), turn, () -> stepAside(now, successors));
             case TRUNCATE -> truncate(((RepairState.Truncating) machine.repair()).offset(), began);
             case COME_BACK -> service.asideReports().comeBack(partition.id(), partition.name());
         }
@@ -249,10 +265,10 @@ final class TroubledReplica {
         PartitionLog log = partition.log();
         copiedOffset = Math.min(copiedOffset, log.logEndOffset());
         if (!log.flushes().demand(copiedOffset)) {
-            table.touch(partition, turn);
+            burst.touch(partition, turn);
             return;
         }
-        table.failures().guarded(partition, turn, () -> {
+        failures.guarded(partition, turn, () -> {
             if (log.cuts().endRepair(turn.nowMs())) {
                 news.repaired(partition, turn);
             } else {
@@ -263,10 +279,10 @@ final class TroubledReplica {
 
     private void attemptEnded(RepairOutcome outcome) {
         machine.attemptEnded(outcome, turn.steadyMs());
-        if (isOnline()) {
+        if (partition.isOnline()) {
             // The fetches of an idle partition would not show that all replicas lack the oldest segments.
             follower.reportLogStart(partition, turn);
-            table.failures().guarded(partition, turn, () -> table.replicated().giveUpLostStart(partition, turn));
+            failures.guarded(partition, turn, () -> replicated.giveUpLostStart(partition, turn));
         }
         if (outcome instanceof RepairOutcome.NoSource none && none.offset() != loggedOffset) {
             loggedOffset = none.offset();
@@ -300,11 +316,12 @@ final class TroubledReplica {
         PartitionLog log = partition.log();
         if (holes.giveUp(hole, asked)) {
             log.health().endDoubt(hole);
-            table.coldReads().markEndOf(hole, partition, turn);
+            coldReads.markEndOf(hole, partition, turn);
         }
         machine.gaveUp(hole);
-        if (isOnline() && log.rebuilds().unfitRange().filter(hole::overlaps).isPresent()) {
-            table.failures().guarded(partition, turn, log.rebuilds()::stopFetching);
+        if (partition.isOnline()
+                && log.rebuilds().unfitRange().filter(hole::overlaps).isPresent()) {
+            failures.guarded(partition, turn, log.rebuilds()::stopFetching);
         }
     }
 

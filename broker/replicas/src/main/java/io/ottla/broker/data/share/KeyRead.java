@@ -43,7 +43,7 @@ final class KeyRead implements WaitingReader {
     void start() {
         long startOffset =
                 Math.max(scan.keys().firstOffset(), share.partition().log().logStartOffset());
-        table.partitions().read(share.target().name(), startOffset, READ_BYTES, table.turn(), this);
+        table.coldReads().read(share.target().name(), startOffset, READ_BYTES, table.turn(), this);
     }
 
     @Override
@@ -51,7 +51,7 @@ final class KeyRead implements WaitingReader {
         // A read from before the log's start would find the local segments, and take the remote ones for a gap.
         long startOffset = Math.max(askedOffset, partition.log().logStartOffset());
         QueueSettings settings = share.settings();
-        Arrival<Batches> batches = table.partitions().sources().batchesAt(partition, startOffset, settings.isolation());
+        Arrival<Batches> batches = table.coldReads().sources().batchesAt(partition, startOffset, settings.isolation());
         if (batches.hasFailed()) {
             failed(ErrorCode.KAFKA_STORAGE_ERROR);
         } else if (!batches.isReady()) {
@@ -59,7 +59,7 @@ final class KeyRead implements WaitingReader {
         } else {
             SharedBatches shared = new SharedBatches(partition, batches.value(), startOffset, settings);
             Optional<LogSlice> slice = new BatchChoice(scan, maxBytes, true).walk(shared);
-            if (slice.isEmpty() || shared.admit(slice.get(), table.partitions().sources())) {
+            if (slice.isEmpty() || shared.admit(slice.get(), table.coldReads().sources())) {
                 unpack(slice, settings.isolation());
             } else {
                 failed(ErrorCode.KAFKA_STORAGE_ERROR);
@@ -68,19 +68,17 @@ final class KeyRead implements WaitingReader {
     }
 
     private void unpack(Optional<LogSlice> slice, Isolation isolation) {
-        table.partitions()
-                .coldReads()
-                .runElsewhere(() -> slice.map(LogSlice::toBuffer).ifPresent(scan::run), fault -> {
-                    slice.ifPresent(LogSlice::release);
-                    share.later(() -> fault.ifPresentOrElse(
-                            this::unpackingFailed, () -> then.accept(new Scanned(scan, isolation))));
-                });
+        table.coldReads().runElsewhere(() -> slice.map(LogSlice::toBuffer).ifPresent(scan::run), fault -> {
+            slice.ifPresent(LogSlice::release);
+            share.later(() ->
+                    fault.ifPresentOrElse(this::unpackingFailed, () -> then.accept(new Scanned(scan, isolation))));
+        });
     }
 
     private void unpackingFailed(Throwable cause) {
         Partition partition = share.partition();
         if (cause instanceof CorruptLogException
-                && !table.partitions().sources().isRemote(partition, scan.keys().firstOffset())) {
+                && !table.coldReads().sources().isRemote(partition, scan.keys().firstOffset())) {
             // The next read is checked first. It ends before the damage, and reports it.
             partition.log().coldReads().distrust();
         }

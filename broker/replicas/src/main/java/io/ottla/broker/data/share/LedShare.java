@@ -267,12 +267,11 @@ final class LedShare {
 
     /** The next batches, if they are remote and not {@link #kept}. Begins their download. */
     Optional<Arrival<Batches>> remoteBatches() {
-        RecordSources sources = table.partitions().sources();
+        RecordSources sources = table.coldReads().sources();
         if (sources.remote() == null || !sources.isRemote(partition, nextFetchOffset()) || keeps(nextFetchOffset())) {
             return Optional.empty();
         }
-        return Optional.of(table.partitions()
-                .failures()
+        return Optional.of(table.failures()
                 .guardedRead(
                         partition,
                         table.turn(),

@@ -102,7 +102,7 @@ final class OrderedShare {
         }
         int wanted =
                 Math.clamp(share.boundOffset() - offset, 0, records.limits().recordLocksMax());
-        StateBudget budget = table.partitions().environment().budget();
+        StateBudget budget = table.environment().budget();
         long freeBytes = budget.limitBytes() / (isAhead ? FREE_PART_WHEN_AHEAD : FREE_PART_OF_BUDGET);
         if (budget.fits((long) LedShare.SPAN_BYTES * wanted + freeBytes)) {
             return wanted;

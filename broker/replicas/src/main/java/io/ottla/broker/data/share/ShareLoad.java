@@ -118,8 +118,7 @@ final class ShareLoad implements ProgressWaits.Waiter {
 
     private void search(ShareState stored, long timestampMs, long fromOffset) {
         Partition partition = share.partition();
-        share.later(table.partitions()
-                .failures()
+        share.later(table.failures()
                 .guardedRead(
                         partition,
                         table.turn(),
@@ -128,7 +127,7 @@ final class ShareLoad implements ProgressWaits.Waiter {
     }
 
     private Runnable step(ShareState stored, long timestampMs, long fromOffset) {
-        RecordSources sources = table.partitions().sources();
+        RecordSources sources = table.coldReads().sources();
         Arrival<TimestampSearch> result = sources.firstAtOrAfter(share.partition(), timestampMs, fromOffset);
         Runnable again = () -> share.later(() -> search(stored, timestampMs, fromOffset));
         // After a failure, a new load would search for a later time, and so skip records.
@@ -155,8 +154,7 @@ final class ShareLoad implements ProgressWaits.Waiter {
         if (hasRecords()) {
             storeStart();
         } else {
-            table.partitions()
-                    .waits()
+            table.waits()
                     .park(this, List.of(share.target().name()), table.turn().nowMs() + UNSTORED_MS_MAX, table.turn());
         }
     }
@@ -181,7 +179,7 @@ final class ShareLoad implements ProgressWaits.Waiter {
 
     void cancel() {
         isUnstored = false;
-        table.partitions().waits().release(this);
+        table.waits().release(this);
     }
 
     @Override

@@ -42,7 +42,7 @@ public final class SharePartitions {
         long keptBytesMax =
                 budget.limitBytes() / KEPT_PART_OF_BUDGET / partitions.shards().size();
         for (Shard shard : partitions.shards()) {
-            ShareTable table = new ShareTable(partitions.tableOf(shard), views, states, letters, keptBytesMax);
+            ShareTable table = new ShareTable(partitions.wiringOf(shard), views, states, letters, keptBytesMax);
             tables.add(table);
             sessions.add(new ShareSessions(sessionCount, sessionsMax, budget.open(StateKind.SESSIONS), this::release));
             shard.sendEvenIfFull(table::begin);

@@ -57,7 +57,7 @@ final class ShareRead implements WaitingReader {
         } else if (share.keeps(askedOffset)) {
             finish(acquireKept());
         } else {
-            table.partitions()
+            table.coldReads()
                     .read(
                             share.target().name(),
                             askedOffset,
@@ -91,12 +91,12 @@ final class ShareRead implements WaitingReader {
 
     private Delivery acquire(Partition partition, long startOffset, int maxBytes) {
         QueueSettings settings = share.settings();
-        RecordSources sources = table.partitions().sources();
+        RecordSources sources = table.coldReads().sources();
         Arrival<Batches> batches = sources.batchesAt(partition, startOffset, settings.isolation());
         if (!batches.isReady()) {
             return Delivery.nothing(share.target());
         }
-        if (!table.partitions().environment().files().budget().grants(FileBudget.Claim.FIRST_FOR_CLIENT)) {
+        if (!table.environment().files().budget().grants(FileBudget.Claim.FIRST_FOR_CLIENT)) {
             // Clients retry after this error. A wait would end at once, since there are records.
             return Delivery.failed(share.target(), ErrorCode.KAFKA_STORAGE_ERROR);
         }
@@ -104,7 +104,7 @@ final class ShareRead implements WaitingReader {
         SharedBatches shared = new SharedBatches(partition, batches.value(), startOffset, settings);
         BatchChoice choice = new BatchChoice(selection, maxBytes, budget.isUntouched());
         Optional<LogSlice> slice = choice.walk(shared);
-        SliceChecks checks = table.partitions().coldReads().checks();
+        SliceChecks checks = table.coldReads().checks();
         if (slice.isPresent()
                 && !(checks.admit(partition, choice.firstOffset(), slice.get())
                         && shared.admit(slice.get(), sources))) {

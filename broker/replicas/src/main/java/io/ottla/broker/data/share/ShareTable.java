@@ -2,9 +2,13 @@ package io.ottla.broker.data.share;
 
 import io.ottla.broker.data.deadletter.DeadLetters;
 import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.ColdReadGate;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.PartitionWatcher;
+import io.ottla.broker.data.partition.ProgressWaits;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.share.flight.Acknowledgement;
 import io.ottla.broker.data.share.order.KeptBatches;
 import io.ottla.broker.data.share.session.ShareSession;
@@ -16,6 +20,7 @@ import io.ottla.controller.decide.ApiError;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.budget.Account;
 import io.ottla.storage.budget.StateKind;
+import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,6 +42,10 @@ public final class ShareTable implements PartitionWatcher {
     private static final int IDLE_ID_CHARS_MAX = 250_000;
 
     private final PartitionTable partitions;
+    private final PartitionFailures failures;
+    private final ColdReadGate coldReads;
+    private final ProgressWaits waits;
+    private final LogEnvironment environment;
     private final ClusterViews views;
     private final ShareStates states;
     private final Supplier<DeadLetters> letters;
@@ -49,17 +58,21 @@ public final class ShareTable implements PartitionWatcher {
     private ShardTurn turn;
 
     ShareTable(
-            PartitionTable partitions,
+            ShardWiring wiring,
             ClusterViews views,
             ShareStates states,
             Supplier<DeadLetters> letters,
             long keptBytesMax) {
         this.roomForRecords = new KeptBatches.Room(keptBytesMax);
-        this.partitions = partitions;
+        this.partitions = wiring.table();
+        this.failures = wiring.failures();
+        this.coldReads = wiring.coldReads();
+        this.waits = wiring.waits();
+        this.environment = wiring.environment();
         this.views = views;
         this.states = states;
         this.letters = letters;
-        this.account = partitions.environment().budget().open(StateKind.GROUPS);
+        this.account = environment.budget().open(StateKind.GROUPS);
     }
 
     /** The first call on the shard. */
@@ -76,8 +89,20 @@ public final class ShareTable implements PartitionWatcher {
         return turn;
     }
 
-    PartitionTable partitions() {
-        return partitions;
+    PartitionFailures failures() {
+        return failures;
+    }
+
+    ColdReadGate coldReads() {
+        return coldReads;
+    }
+
+    ProgressWaits waits() {
+        return waits;
+    }
+
+    LogEnvironment environment() {
+        return environment;
     }
 
     ShareStates states() {

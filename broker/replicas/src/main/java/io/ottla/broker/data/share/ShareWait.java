@@ -98,7 +98,7 @@ final class ShareWait {
             if (!isStopped) {
                 List<TopicPartition> names =
                         targets.stream().map(ShareTarget::name).toList();
-                table.partitions().waits().park(this, names, table.turn().nowMs() + waitMs, table.turn());
+                table.waits().park(this, names, table.turn().nowMs() + waitMs, table.turn());
                 look();
             }
         }
@@ -143,8 +143,7 @@ final class ShareWait {
             }
             return minBytes <= 1
                     ? PLENTY
-                    : table.partitions()
-                            .failures()
+                    : table.failures()
                             .guardedRead(
                                     share.partition(), table.turn(), () -> measure(share, offset), error -> PLENTY);
         }
@@ -166,7 +165,7 @@ final class ShareWait {
 
         private void stop() {
             isStopped = true;
-            table.partitions().waits().release(this);
+            table.waits().release(this);
             for (LedShare share : watched) {
                 if (share != null) {
                     share.watches().remove(this);

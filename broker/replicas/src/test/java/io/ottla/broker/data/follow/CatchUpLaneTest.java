@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.Shard;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
@@ -38,11 +38,11 @@ class CatchUpLaneTest {
     @BeforeEach
     void follow() {
         fresh.catchUp = history;
-        PartitionTable table = broker.service.partitions().tableOf(shard);
+        ShardWiring wiring = broker.service.partitions().wiringOf(shard);
         CopyThrottle throttle = new CopyThrottle(broker.service.views()::current);
         follower = new ShardFollower(
-                table, fresh, SETTINGS, broker.service::storeRecoveryPoint, throttle, Optional.empty());
-        shard.send(turn -> table.watch(follower, turn));
+                wiring, fresh, SETTINGS, broker.service::storeRecoveryPoint, throttle, Optional.empty());
+        shard.send(turn -> wiring.table().watch(follower, turn));
     }
 
     private Partition outOfSync(String topic, String... configs) {

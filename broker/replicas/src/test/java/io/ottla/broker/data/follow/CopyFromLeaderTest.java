@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.Shard;
 import io.ottla.controller.image.DirectoryIds;
 import io.ottla.storage.disk.Disk;
@@ -60,20 +60,21 @@ class CopyFromLeaderTest {
 
     @BeforeEach
     void follow() {
-        PartitionTable table = broker.service.partitions().tableOf(shard);
+        ShardWiring wiring = broker.service.partitions().wiringOf(shard);
         RecoveryPoints points = (cut, then) -> {
             stored++;
             store.accept(() -> broker.service.storeRecoveryPoint(cut, then));
         };
-        shard.send(turn -> table.watch(
-                new ShardFollower(
-                        table,
-                        leader,
-                        SETTINGS,
-                        points,
-                        new CopyThrottle(broker.service.views()::current),
-                        Optional.empty()),
-                turn));
+        shard.send(turn -> wiring.table()
+                .watch(
+                        new ShardFollower(
+                                wiring,
+                                leader,
+                                SETTINGS,
+                                points,
+                                new CopyThrottle(broker.service.views()::current),
+                                Optional.empty()),
+                        turn));
         topic = broker.createTopic("topic", 1);
         broker.elect(topic, 0, LEADER);
         partition = broker.partition("topic", 0);

@@ -3,7 +3,7 @@ package io.ottla.broker.data.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.net.LogLines;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.shard.Shard;
@@ -30,11 +30,11 @@ class CopyWarningsTest {
     @ParameterizedTest
     @ValueSource(ints = {1, PARTITIONS})
     void aShardNamesTwentyPartitionsHoweverManyLeadersRefuse(int leaders) {
-        PartitionTable table = broker.service.partitions().tableOf(shard);
+        ShardWiring wiring = broker.service.partitions().wiringOf(shard);
         CopyThrottle throttle = new CopyThrottle(broker.service.views()::current);
         var follower = new ShardFollower(
-                table, new Refusing(), SETTINGS, broker.service::storeRecoveryPoint, throttle, Optional.empty());
-        shard.send(turn -> table.watch(follower, turn));
+                wiring, new Refusing(), SETTINGS, broker.service::storeRecoveryPoint, throttle, Optional.empty());
+        shard.send(turn -> wiring.table().watch(follower, turn));
         Uuid topic = broker.createTopic("topic", PARTITIONS);
 
         try (LogLines log = new LogLines(ShardFollower.class.getPackageName())) {

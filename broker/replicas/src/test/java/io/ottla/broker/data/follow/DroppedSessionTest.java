@@ -3,7 +3,7 @@ package io.ottla.broker.data.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.Shard;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -32,16 +32,17 @@ class DroppedSessionTest {
     @BeforeEach
     void follow() {
         Shard shard = broker.shards.all().getFirst();
-        PartitionTable table = broker.service.partitions().tableOf(shard);
-        shard.send(turn -> table.watch(
-                new ShardFollower(
-                        table,
-                        leader,
-                        SETTINGS,
-                        broker.service::storeRecoveryPoint,
-                        new CopyThrottle(broker.service.views()::current),
-                        Optional.empty()),
-                turn));
+        ShardWiring wiring = broker.service.partitions().wiringOf(shard);
+        shard.send(turn -> wiring.table()
+                .watch(
+                        new ShardFollower(
+                                wiring,
+                                leader,
+                                SETTINGS,
+                                broker.service::storeRecoveryPoint,
+                                new CopyThrottle(broker.service.views()::current),
+                                Optional.empty()),
+                        turn));
         topic = broker.createTopic("topic", 1);
         broker.elect(topic, 0, LEADER);
     }

@@ -5,7 +5,7 @@ import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.CompactionNews;
 import io.ottla.broker.data.partition.LeadingGap;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.CompactionMarks;
@@ -46,12 +46,12 @@ final class FollowerScript implements StuckFollowers {
     private String lastSummary;
 
     FollowerScript() {
-        PartitionTable table = broker.service.partitions().tableOf(shard);
+        ShardWiring wiring = broker.service.partitions().wiringOf(shard);
         CopyThrottle throttle = new CopyThrottle(broker.service.views()::current);
         follower = new ShardFollower(
-                table, leader, SETTINGS, broker.service::storeRecoveryPoint, throttle, Optional.empty());
+                wiring, leader, SETTINGS, broker.service::storeRecoveryPoint, throttle, Optional.empty());
         follower.reportTo(this);
-        shard.send(turn -> table.watch(follower, turn));
+        shard.send(turn -> wiring.table().watch(follower, turn));
         topicId = broker.createTopic(TOPIC, 1);
         partition = broker.partition(TOPIC, 0);
         // This broker has led the new topic in epoch 0. A new follower's log knows no epoch.

@@ -3,7 +3,7 @@ package io.ottla.broker.data.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.Shard;
 import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.producer.AppendOrigin;
@@ -111,12 +111,18 @@ class LongWorkInStepsTest {
     }
 
     private void follow(int segments) {
-        PartitionTable table = broker.service.partitions().tableOf(shard);
+        ShardWiring wiring = broker.service.partitions().wiringOf(shard);
         CopyThrottle throttle = new CopyThrottle(broker.service.views()::current);
-        shard.send(turn -> table.watch(
-                new ShardFollower(
-                        table, leader, SETTINGS, broker.service::storeRecoveryPoint, throttle, Optional.empty()),
-                turn));
+        shard.send(turn -> wiring.table()
+                .watch(
+                        new ShardFollower(
+                                wiring,
+                                leader,
+                                SETTINGS,
+                                broker.service::storeRecoveryPoint,
+                                throttle,
+                                Optional.empty()),
+                        turn));
         Uuid topic = broker.createTopic("topic", 1);
         fill(0, segments);
         broker.elect(topic, 0, LEADER);

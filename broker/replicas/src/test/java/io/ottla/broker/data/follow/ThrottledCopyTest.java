@@ -3,7 +3,7 @@ package io.ottla.broker.data.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.Shard;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.ConfigRecord;
@@ -26,12 +26,18 @@ class ThrottledCopyTest {
 
     @BeforeEach
     void follow() {
-        PartitionTable table = broker.service.partitions().tableOf(shard);
+        ShardWiring wiring = broker.service.partitions().wiringOf(shard);
         CopyThrottle throttle = new CopyThrottle(broker.service.views()::current);
-        shard.send(turn -> table.watch(
-                new ShardFollower(
-                        table, leader, SETTINGS, broker.service::storeRecoveryPoint, throttle, Optional.empty()),
-                turn));
+        shard.send(turn -> wiring.table()
+                .watch(
+                        new ShardFollower(
+                                wiring,
+                                leader,
+                                SETTINGS,
+                                broker.service::storeRecoveryPoint,
+                                throttle,
+                                Optional.empty()),
+                        turn));
         Uuid topic = broker.createTopic("topic", 1);
         broker.elect(topic, 0, LEADER);
         permit(10);

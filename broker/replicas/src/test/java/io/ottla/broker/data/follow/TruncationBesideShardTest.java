@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.Shard;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.partition.PartitionLog;
@@ -40,12 +40,18 @@ class TruncationBesideShardTest {
 
     @BeforeEach
     void follow() {
-        PartitionTable table = broker.service.partitions().tableOf(shard);
+        ShardWiring wiring = broker.service.partitions().wiringOf(shard);
         CopyThrottle throttle = new CopyThrottle(broker.service.views()::current);
-        shard.send(turn -> table.watch(
-                new ShardFollower(
-                        table, leader, SETTINGS, broker.service::storeRecoveryPoint, throttle, Optional.empty()),
-                turn));
+        shard.send(turn -> wiring.table()
+                .watch(
+                        new ShardFollower(
+                                wiring,
+                                leader,
+                                SETTINGS,
+                                broker.service::storeRecoveryPoint,
+                                throttle,
+                                Optional.empty()),
+                        turn));
         broker.elect(broker.createTopic("topic", 1), 0, LEADER);
         partition = broker.partition("topic", 0);
         log = partition.log();
@@ -131,7 +137,7 @@ class TruncationBesideShardTest {
     void aStoppingBrokerGivesItsEndingThreadsNoMoreFsyncs() {
         divergeAt(3);
         shard.send(
-                turn -> broker.service.partitions().tableOf(shard).lifecycle().stopFlushing(turn));
+                turn -> broker.service.partitions().wiringOf(shard).lifecycle().stopFlushing(turn));
         for (int round = 0; round < 20; round++) {
             broker.advanceByOneStep(1);
             assertThat(broker.flushesDue()).isZero();

@@ -49,7 +49,8 @@ class PreloadTest {
     /** Lets only the shard work on the retention. */
     private void beginRetention() {
         Shard shard = broker.shards.all().getFirst();
-        shard.sendEvenIfFull(turn -> broker.service.partitions().tableOf(shard).applyRetentionSoon(partition(), turn));
+        shard.sendEvenIfFull(
+                turn -> broker.service.partitions().wiringOf(shard).retention().applySoon(partition(), turn));
         broker.turnShards();
     }
 

@@ -2,7 +2,7 @@ package io.ottla.broker.api.fetch;
 
 import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.fetchsession.FetchTarget;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ProgressWaits;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import java.util.HashSet;
@@ -21,7 +21,7 @@ final class ColdLoads {
     /** The default of {@code max.poll.interval.ms}. A reader that takes longer to return begins another load. */
     private static final long KEPT_MS = 300_000;
 
-    private final PartitionTable table;
+    private final ProgressWaits waits;
     private final Set<Load> running = new HashSet<>();
     private final Set<Load> unclaimed = new HashSet<>();
     private boolean hasTimer;
@@ -33,12 +33,8 @@ final class ColdLoads {
         }
     }
 
-    ColdLoads(PartitionTable table) {
-        this.table = table;
-    }
-
-    PartitionTable table() {
-        return table;
+    ColdLoads(ProgressWaits waits) {
+        this.waits = waits;
     }
 
     /** True if a fetch that finds these records cold must wait for them. */
@@ -62,7 +58,7 @@ final class ColdLoads {
         }
         running.remove(Load.of(reader, asked));
         unclaimed.add(Load.of(reader, asked));
-        table.waits().changed(name, turn);
+        waits.changed(name, turn);
         if (!hasTimer) {
             hasTimer = true;
             turn.timers().at(turn.nowMs() + KEPT_MS, nowMs -> {

@@ -6,7 +6,6 @@ import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.fetchsession.PartitionAlarm;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.partition.RemoteRecords;
 import io.ottla.broker.data.partition.TrafficProbe;
@@ -51,7 +50,7 @@ final class Fetch {
     /** The default timeout of clients and followers. */
     private static final long OVERTIME_MS = 30_000;
 
-    private final List<ColdLoads> loads;
+    private final List<FetchShard> shards;
     private final Partitions partitions;
     private final Gather.Home home;
     private final ClusterViews views;
@@ -95,7 +94,7 @@ final class Fetch {
 
     Fetch(FetchSources sources, Gather.Home home, FetchContext context, FetchTerms terms, Reply reply) {
         this.partitions = sources.partitions();
-        this.loads = sources.loads();
+        this.shards = sources.shards();
         this.home = home;
         this.views = sources.views();
         this.context = context;
@@ -142,7 +141,7 @@ final class Fetch {
                 TopicPartition name = new TopicPartition(topic, partition);
                 wanted.add(asked);
                 names.add(name);
-                alarms.add(context.alarmOf(asked.target(), partitions.tableOf(name)));
+                alarms.add(context.alarmOf(asked.target(), partitions.wiringOf(name)));
             }
         }
     }
@@ -186,20 +185,20 @@ final class Fetch {
                 names,
                 partitions::ownerOf,
                 (turn, part) -> {
-                    PartitionTable table = partitions.tableOf(part.shard());
+                    FetchShard owner = shards.get(part.shard().index());
                     ShardFetch reader =
-                            round == 0 ? ShardFetch.first(table, terms, turn) : ShardFetch.later(table, terms);
-                    var shared = new FetchPart.Round(
-                            reader, part, loads.get(part.shard().index()), awaitsDisk, turn);
+                            round == 0 ? ShardFetch.first(owner, terms, turn) : ShardFetch.later(owner, terms);
+                    var shared = new FetchPart.Round(reader, part, owner, awaitsDisk, turn);
                     for (int i = 0; i < part.size(); i++) {
                         int place = part.place(i);
                         FetchPartition asked = wanted.get(place);
-                        table.read(
-                                names.get(place),
-                                asked.fetchOffset(),
-                                reader.wantedBytes(asked),
-                                turn,
-                                new FetchPart(shared, asked, names.get(place), alarms.get(place), place));
+                        owner.coldReads()
+                                .read(
+                                        names.get(place),
+                                        asked.fetchOffset(),
+                                        reader.wantedBytes(asked),
+                                        turn,
+                                        new FetchPart(shared, asked, names.get(place), alarms.get(place), place));
                     }
                 },
                 new Gather.Ending<>(this::evaluate, this::brokenDown, reply::failed));
@@ -255,7 +254,7 @@ final class Fetch {
     }
 
     private RemoteRecords remote() {
-        return partitions.tableOf(home.shard()).sources().remote();
+        return shards.get(home.shard().index()).coldReads().sources().remote();
     }
 
     private void watch(List<FetchedRecords> fetched, long missingBytes, boolean isAnyLoading) {
@@ -298,7 +297,7 @@ final class Fetch {
             }
         }
         int current = round;
-        FetchWatch watch = new FetchWatch(loads.get(owner.index()), terms, timeUp -> fired(current, timeUp));
+        FetchWatch watch = new FetchWatch(shards.get(owner.index()), terms, timeUp -> fired(current, timeUp));
         watches.add(watch);
         return watch;
     }

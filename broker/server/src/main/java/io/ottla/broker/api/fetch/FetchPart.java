@@ -2,7 +2,6 @@ package io.ottla.broker.api.fetch;
 
 import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.fetchsession.PartitionAlarm;
-import io.ottla.broker.data.partition.Fitness;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionReader;
 import io.ottla.broker.data.partition.SliceChecks;
@@ -30,7 +29,11 @@ final class FetchPart implements PartitionReader {
      * @param awaitsDisk true if nothing else could end the fetch before its cold records are read
      */
     record Round(
-            ShardFetch shard, Gather.Part<FetchedRecords> part, ColdLoads loads, boolean awaitsDisk, ShardTurn turn) {}
+            ShardFetch shard, Gather.Part<FetchedRecords> part, FetchShard owner, boolean awaitsDisk, ShardTurn turn) {
+        ColdLoads loads() {
+            return owner.loads();
+        }
+    }
 
     /**
      * @param alarm null if the partition cannot sleep in a session
@@ -59,7 +62,7 @@ final class FetchPart implements PartitionReader {
             alarm.set(partition, asked);
         }
         if (isLeaderOf(partition)) {
-            fetched = fetched.with(Fitness.ofFollower(partition, round.loads().table(), turn.nowMs()));
+            fetched = fetched.with(round.owner().fitnessOf(partition, turn.nowMs()));
         }
         // A read from the disk has just checked cold records.
         if (isCold || fetched.records() == null) {
@@ -70,7 +73,7 @@ final class FetchPart implements PartitionReader {
     }
 
     private void checkAndAnswer(Partition partition, long startOffset, FetchedRecords fetched) {
-        SliceChecks checks = round.loads().table().coldReads().checks();
+        SliceChecks checks = round.owner().coldReads().checks();
         Optional<SliceCheck> check = checks.of(partition, startOffset, fetched.records(), isReplica());
         if (check.isEmpty()) {
             round.part().answer(place, fetched);
@@ -130,7 +133,7 @@ final class FetchPart implements PartitionReader {
             return false;
         }
         ColdLoads loads = round.loads();
-        Partition partition = loads.table().online(name);
+        Partition partition = round.owner().table().online(name);
         if (round.awaitsDisk() || partition == null || loads.mustAwait(shard, asked)) {
             return true;
         }

@@ -9,14 +9,14 @@ import java.util.List;
 /**
  * The state of a broker that all its fetches read from.
  *
- * @param loads one for each shard
+ * @param shards by their indexes
  */
-record FetchSources(Partitions partitions, ClusterViews views, List<ColdLoads> loads) {
+record FetchSources(Partitions partitions, ClusterViews views, List<FetchShard> shards) {
     static FetchSources of(Partitions partitions, ClusterViews views) {
-        List<ColdLoads> loads = new ArrayList<>();
+        List<FetchShard> shards = new ArrayList<>();
         for (Shard shard : partitions.shards()) {
-            loads.add(new ColdLoads(partitions.tableOf(shard)));
+            shards.add(FetchShard.of(partitions.wiringOf(shard)));
         }
-        return new FetchSources(partitions, views, loads);
+        return new FetchSources(partitions, views, shards);
     }
 }

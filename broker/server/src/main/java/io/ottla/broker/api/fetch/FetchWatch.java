@@ -2,7 +2,6 @@ package io.ottla.broker.api.fetch;
 
 import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.ProgressWaits;
 import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.Shard;
@@ -17,7 +16,7 @@ import java.util.List;
  * the watch. From {@link #begin} on, the watch belongs to the shard with the partitions.
  */
 final class FetchWatch implements ProgressWaits.Waiter {
-    private final PartitionTable table;
+    private final FetchShard owner;
     private final ColdLoads loads;
     private final FetchTerms terms;
     private final Fired fired;
@@ -43,15 +42,15 @@ final class FetchWatch implements ProgressWaits.Waiter {
         void fired(boolean timeIsUp);
     }
 
-    FetchWatch(ColdLoads loads, FetchTerms terms, Fired fired) {
-        this.table = loads.table();
-        this.loads = loads;
+    FetchWatch(FetchShard owner, FetchTerms terms, Fired fired) {
+        this.owner = owner;
+        this.loads = owner.loads();
         this.terms = terms;
         this.fired = fired;
     }
 
     Shard shard() {
-        return table.shard();
+        return owner.table().shard();
     }
 
     void add(TopicPartition name, FetchPartition partition, FetchedRecords found) {
@@ -122,7 +121,7 @@ final class FetchWatch implements ProgressWaits.Waiter {
     }
 
     private void park(long deadlineMs, ShardTurn turn) {
-        table.waits().park(this, endsAtAnyChange ? List.of(ProgressWaits.ANY) : names, deadlineMs, turn);
+        owner.waits().park(this, endsAtAnyChange ? List.of(ProgressWaits.ANY) : names, deadlineMs, turn);
     }
 
     private void fire(boolean timeIsUp) {
@@ -139,15 +138,15 @@ final class FetchWatch implements ProgressWaits.Waiter {
 
     private void finish() {
         over = true;
-        table.waits().release(this);
+        owner.waits().release(this);
     }
 
     /** Reads in the same way as the fetch itself, so that both agree on what is enough. */
     private boolean isEnough(ShardTurn turn) {
-        ShardFetch reader = ShardFetch.later(table, terms);
+        ShardFetch reader = ShardFetch.later(owner, terms);
         long bytes = 0;
         for (int i = 0; i < names.size() && bytes < bytesNeeded; i++) {
-            Partition partition = table.online(names.get(i));
+            Partition partition = owner.table().online(names.get(i));
             if (partition == null) {
                 return true;
             }
@@ -156,7 +155,7 @@ final class FetchWatch implements ProgressWaits.Waiter {
             if (isLoading && !loads.isRunning(reader, wanted)) {
                 return true;
             }
-            FetchedRecords found = table.failures()
+            FetchedRecords found = owner.failures()
                     .guardedRead(
                             partition,
                             turn,

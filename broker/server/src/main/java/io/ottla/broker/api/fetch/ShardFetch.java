@@ -2,7 +2,6 @@ package io.ottla.broker.api.fetch;
 
 import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.RecordSources;
 import io.ottla.broker.data.partition.ReplicatedPartitions;
 import io.ottla.broker.shard.ShardTurn;
@@ -35,21 +34,21 @@ final class ShardFetch {
     }
 
     /** The first read of a fetch. Later ones repeat the offsets of the same request, and tell nothing of the client. */
-    static ShardFetch first(PartitionTable table, FetchTerms terms, ShardTurn turn) {
+    static ShardFetch first(FetchShard owner, FetchTerms terms, ShardTurn turn) {
         FollowerNews news = terms.fromFollower()
-                ? (partition, asked) -> table.replicated()
+                ? (partition, asked) -> owner.replicated()
                         .fetched(partition, terms.follower(), asked.followerLogStartOffset(), asked.fetchOffset(), turn)
                 : FollowerNews.NONE;
-        return new ShardFetch(table, terms, news);
+        return new ShardFetch(owner, terms, news);
     }
 
-    static ShardFetch later(PartitionTable table, FetchTerms terms) {
-        return new ShardFetch(table, terms, FollowerNews.NONE);
+    static ShardFetch later(FetchShard owner, FetchTerms terms) {
+        return new ShardFetch(owner, terms, FollowerNews.NONE);
     }
 
-    private ShardFetch(PartitionTable table, FetchTerms terms, FollowerNews news) {
-        this.sources = table.sources();
-        this.files = table.environment().files().budget();
+    private ShardFetch(FetchShard owner, FetchTerms terms, FollowerNews news) {
+        this.sources = owner.coldReads().sources();
+        this.files = owner.environment().files().budget();
         this.terms = terms;
         this.news = news;
         this.budget = new FetchBudget(terms.maxBytes());

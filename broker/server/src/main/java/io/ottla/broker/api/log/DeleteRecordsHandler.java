@@ -4,8 +4,8 @@ import io.ottla.broker.data.logs.LogStarts;
 import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionQuery;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
@@ -59,7 +59,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                 Item::partition,
                 (partition, item, turn) -> {
                     DeletedRecords answer = delete(partition, item.offset(), item.actor());
-                    partitions.tableOf(partition.name()).touch(partition, turn);
+                    partitions.wiringOf(partition.name()).burst().touch(partition, turn);
                     starts.note(partition);
                     return answer;
                 },
@@ -155,13 +155,13 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                 items,
                 item -> partitions.ownerOf(item.partition()),
                 (turn, part) -> {
-                    PartitionTable table = partitions.tableOf(part.shard());
+                    ShardWiring wiring = partitions.wiringOf(part.shard());
                     for (int i = 0; i < part.size(); i++) {
                         int place = part.place(i);
                         DeletedRecords one = deleted.get(place);
                         if (one.isUnfinished()) {
                             TopicPartition name = items.get(place).partition();
-                            new FollowersStarts(table, name, one.requiredOffset(), part, place).begin(timeoutMs, turn);
+                            new FollowersStarts(wiring, name, one.requiredOffset(), part, place).begin(timeoutMs, turn);
                         } else {
                             part.answer(place, one);
                         }

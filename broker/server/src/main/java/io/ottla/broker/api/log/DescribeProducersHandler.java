@@ -78,7 +78,7 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
     }
 
     private PartitionResponse watchClients(Partition partition, TopicPartition name, ShardTurn turn) {
-        Optional<ClientTraffic> traffic = partitions.tableOf(name).clients().watch(name, turn);
+        Optional<ClientTraffic> traffic = partitions.wiringOf(name).clients().watch(name, turn);
         return new PartitionResponse()
                 .unknownTaggedFields(traffic.map(ClientTraffic::toFields).orElse(List.of()));
     }

@@ -3,6 +3,7 @@ package io.ottla.broker.api.log;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.ProgressWaits;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
@@ -16,6 +17,7 @@ import java.util.List;
  */
 final class FollowersStarts implements ProgressWaits.Waiter {
     private final PartitionTable table;
+    private final ProgressWaits waits;
     private final TopicPartition name;
     private final long offset;
     private final Gather.Part<DeletedRecords> part;
@@ -25,9 +27,9 @@ final class FollowersStarts implements ProgressWaits.Waiter {
      * @param offset the offset below which records are deleted
      * @param place the partition's place in the request
      */
-    FollowersStarts(
-            PartitionTable table, TopicPartition name, long offset, Gather.Part<DeletedRecords> part, int place) {
-        this.table = table;
+    FollowersStarts(ShardWiring wiring, TopicPartition name, long offset, Gather.Part<DeletedRecords> part, int place) {
+        this.table = wiring.table();
+        this.waits = wiring.waits();
         this.name = name;
         this.offset = offset;
         this.part = part;
@@ -36,7 +38,7 @@ final class FollowersStarts implements ProgressWaits.Waiter {
 
     void begin(int timeoutMs, ShardTurn turn) {
         if (!changed(turn)) {
-            table.waits().park(this, List.of(name), turn.nowMs() + Math.max(0, timeoutMs), turn);
+            waits.park(this, List.of(name), turn.nowMs() + Math.max(0, timeoutMs), turn);
         }
     }
 

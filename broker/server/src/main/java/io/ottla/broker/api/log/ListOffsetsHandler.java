@@ -49,7 +49,10 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
                         .answer(
                                 item.lookup(),
                                 partition,
-                                partitions.tableOf(item.partition()).sources(),
+                                partitions
+                                        .wiringOf(item.partition())
+                                        .coldReads()
+                                        .sources(),
                                 turn),
                 Answer::failed);
     }

@@ -5,9 +5,9 @@ import io.ottla.broker.coordinator.guard.TransactionGuards;
 import io.ottla.broker.data.partition.AppendReply;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.CompressionCheck;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.partition.TopicSettings;
+import io.ottla.broker.data.traffic.ClientCounts;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
@@ -76,8 +76,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         this.partitions = partitions;
         this.views = views;
         this.shards = partitions.shards().stream()
-                .map(partitions::tableOf)
-                .map(table -> new ShardAppends(table, guards, new RetryOrder(table, views)))
+                .map(shard -> ShardAppends.of(partitions.wiringOf(shard), guards, views))
                 .toList();
         this.quotas = quotas;
         this.check = check;
@@ -182,7 +181,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
                     for (int i = 0; i < part.size(); i++) {
                         int item = part.place(i);
                         IncomingBatch batch = batches.get(item);
-                        countClient(shard.table(), batch, context);
+                        countClient(partitions.wiringOf(part.shard()).clients(), batch, context);
                         shard.append(
                                 batch,
                                 context,
@@ -214,9 +213,9 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         }
     }
 
-    private static void countClient(PartitionTable table, IncomingBatch batch, RequestContext context) {
-        if (table.countsClientsOf(batch.partition()) && batch.admission() instanceof Admission.Admitted admitted) {
-            table.clients().count(batch.partition(), context, admitted.batch());
+    private static void countClient(ClientCounts clients, IncomingBatch batch, RequestContext context) {
+        if (clients.isWatched(batch.partition()) && batch.admission() instanceof Admission.Admitted admitted) {
+            clients.count(batch.partition(), context, admitted.batch());
         }
     }
 

@@ -4,10 +4,10 @@ import io.ottla.broker.data.partition.AppendReply;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionReceiver;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.partition.RestoredAppend;
 import io.ottla.broker.data.partition.RestoredRange;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.shard.Gather;
@@ -105,16 +105,16 @@ final class RestoreRequest {
     }
 
     private void append(Item item, ShardTurn turn, AppendReply.Receiver to) {
-        PartitionTable table = partitions.tableOf(item.name());
+        ShardWiring wiring = partitions.wiringOf(item.name());
         Consumer<ErrorCode> refuse = error -> to.accept(AppendReply.refused(error));
         Consumer<Partition> append = partition -> {
             if (!partition.isOf(item.topicId())) {
                 refuse.accept(ErrorCode.UNKNOWN_TOPIC_ID);
             } else if (!to.isAnswered()) {
-                new RestoredAppend(table, partition, item.range(), turn).run(item.batches(), to);
+                new RestoredAppend(wiring, partition, item.range(), turn).run(item.batches(), to);
             }
         };
-        table.find(item.name(), PartitionReceiver.of(append, refuse));
+        wiring.table().find(item.name(), PartitionReceiver.of(append, refuse));
     }
 
     private void answer(List<AppendReply> ofItems) {

@@ -3,9 +3,14 @@ package io.ottla.broker.api.produce;
 import io.ottla.broker.coordinator.guard.TransactionGuards;
 import io.ottla.broker.coordinator.guard.TransactionalBatch;
 import io.ottla.broker.data.partition.AppendReply;
+import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.HandOvers;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionAppends;
 import io.ottla.broker.data.partition.PartitionReceiver;
 import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
+import io.ottla.broker.data.wait.EarlyRequests;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.budget.Sender;
 import io.ottla.storage.producer.ProducerRoom;
@@ -14,7 +19,23 @@ import io.ottla.wire.batch.Admission;
 import java.nio.ByteBuffer;
 
 /** Takes the batches of Produce requests to the partitions of one shard. Owned by the shard. */
-record ShardAppends(PartitionTable table, TransactionGuards guards, RetryOrder order) {
+record ShardAppends(
+        PartitionTable table,
+        PartitionAppends appends,
+        EarlyRequests early,
+        HandOvers handOvers,
+        TransactionGuards guards,
+        RetryOrder order) {
+    static ShardAppends of(ShardWiring wiring, TransactionGuards guards, ClusterViews views) {
+        return new ShardAppends(
+                wiring.table(),
+                wiring.appends(),
+                wiring.early(),
+                wiring.handOvers(),
+                guards,
+                new RetryOrder(wiring.table(), views));
+    }
+
     /**
      * Appends a batch. Producers may learn of a new leader before the leader itself does. The batch then waits for a
      * short time, as it does while the leader hands over. A longer wait would keep the memory that the followers'
@@ -25,12 +46,11 @@ record ShardAppends(PartitionTable table, TransactionGuards guards, RetryOrder o
         if (partition == null) {
             appendWhenOpen(batch, client, acks, turn, to);
         } else if (partition.mayLeadSoon(turn.steadyMs()) || isPaused(partition, acks)) {
-            table.early()
-                    .park(
-                            batch.partition(),
-                            partition.leadership().epoch(),
-                            () -> appendWhenOpen(batch, client, acks, turn, to),
-                            turn);
+            early.park(
+                    batch.partition(),
+                    partition.leadership().epoch(),
+                    () -> appendWhenOpen(batch, client, acks, turn, to),
+                    turn);
         } else {
             appendNow(partition, batch, client, acks, turn, to);
         }
@@ -38,7 +58,7 @@ record ShardAppends(PartitionTable table, TransactionGuards guards, RetryOrder o
 
     /** A batch with acks=0 is never sent again, so its best chance is this leader. */
     private boolean isPaused(Partition partition, short acks) {
-        return acks != 0 && table.handOvers().isPaused(partition);
+        return acks != 0 && handOvers.isPaused(partition);
     }
 
     private void appendWhenOpen(
@@ -67,7 +87,7 @@ record ShardAppends(PartitionTable table, TransactionGuards guards, RetryOrder o
         }
         Admission admission = order.admit(partition, batch, turn);
         if (admission instanceof Admission.Refused refused) {
-            table.refuse(batch.partition(), refused, batch.sentBytes(), to);
+            appends.refuse(batch.partition(), refused, batch.sentBytes(), to);
             return;
         }
         ByteBuffer bytes = ((Admission.Admitted) admission).batch().bytes();
@@ -84,10 +104,10 @@ record ShardAppends(PartitionTable table, TransactionGuards guards, RetryOrder o
             IncomingBatch batch, ByteBuffer bytes, short acks, ShardTurn turn, AppendReply.Receiver to) {
         TransactionalBatch transaction = batch.transaction();
         if (transaction == null) {
-            table.append(batch.partition(), batch.topicId(), bytes, acks, turn, to);
+            appends.append(batch.partition(), batch.topicId(), bytes, acks, turn, to);
         } else {
             TransactionalAppend append =
-                    new TransactionalAppend(table, batch.topicId(), bytes, acks, transaction.protocol(), to);
+                    new TransactionalAppend(appends, batch.topicId(), bytes, acks, transaction.protocol(), to);
             guards.admit(table, batch.partition(), transaction, turn, append);
         }
     }

@@ -4,7 +4,7 @@ import io.ottla.broker.coordinator.guard.ClientProtocol;
 import io.ottla.broker.coordinator.guard.TransactionGuards;
 import io.ottla.broker.data.partition.AppendReply;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.PartitionAppends;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 
 /** Appends a transaction's batch after the coordinator has confirmed that the partition belongs to the transaction. */
 record TransactionalAppend(
-        PartitionTable table,
+        PartitionAppends appends,
         Uuid topicId,
         ByteBuffer bytes,
         short acks,
@@ -24,7 +24,7 @@ record TransactionalAppend(
         if (!partition.isOf(topicId)) {
             to.accept(AppendReply.refused(ErrorCode.UNKNOWN_TOPIC_ID));
         } else if (!to.isAnswered()) {
-            table.append(partition, bytes, ticket, acks, turn, to);
+            appends.append(partition, bytes, ticket, acks, turn, to);
         }
     }
 

@@ -111,7 +111,7 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
         };
         call.shares()
                 .partitions()
-                .tableOf(call.home())
+                .wiringOf(call.home())
                 .waits()
                 .park(waiter, List.of(), turn.nowMs() + request.maxWaitMs(), turn);
     }

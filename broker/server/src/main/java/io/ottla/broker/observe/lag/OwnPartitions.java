@@ -2,6 +2,7 @@ package io.ottla.broker.observe.lag;
 
 import io.ottla.broker.data.partition.Arrival;
 import io.ottla.broker.data.partition.Batches;
+import io.ottla.broker.data.partition.ColdReadGate;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionQuery;
@@ -84,19 +85,21 @@ public record OwnPartitions(Partitions partitions) implements PartitionLeaders {
     @Override
     public BatchHeader header(LedPartition source, long offset) throws IOException {
         TopicPartition name = source.partition();
-        HeaderReader reader = new HeaderReader(partitions.tableOf(name), offset, new CompletableFuture<>());
+        HeaderReader reader = new HeaderReader(
+                partitions.tableOf(name), partitions.wiringOf(name).coldReads(), offset, new CompletableFuture<>());
         partitions.ownerOf(name).send(turn -> reader.begin(name, turn));
         return ShardAnswers.await(reader.header());
     }
 
     /** Reads the header of a batch, once the batch is in memory. */
-    private record HeaderReader(PartitionTable table, long offset, CompletableFuture<BatchHeader> header)
+    private record HeaderReader(
+            PartitionTable table, ColdReadGate coldReads, long offset, CompletableFuture<BatchHeader> header)
             implements WaitingReader {
         void begin(TopicPartition name, ShardTurn turn) {
             table.find(
                     name,
                     PartitionReceiver.of(
-                            partition -> table.read(name, startIn(partition), RecordBatch.HEADER_SIZE, turn, this),
+                            partition -> coldReads.read(name, startIn(partition), RecordBatch.HEADER_SIZE, turn, this),
                             this::failed));
         }
 
@@ -107,14 +110,14 @@ public record OwnPartitions(Partitions partitions) implements PartitionLeaders {
         @Override
         public void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn) {
             Arrival<Batches> batches =
-                    table.sources().batchesAt(partition, startIn(partition), Isolation.HIGH_WATERMARK);
+                    coldReads.sources().batchesAt(partition, startIn(partition), Isolation.HIGH_WATERMARK);
             if (batches.isReady()) {
                 ReadResult result = batches.value().read(maxBytes, AtLeast.ONE_BATCH);
                 header.complete(result instanceof LogSlice slice ? headerIn(slice) : BatchHeader.UNKNOWN);
             } else if (batches.hasFailed() || header.isDone()) {
                 header.complete(BatchHeader.UNKNOWN);
             } else {
-                table.sources().remote().whenChanged(() -> begin(partition.name(), turn));
+                coldReads.sources().remote().whenChanged(() -> begin(partition.name(), turn));
             }
         }
 

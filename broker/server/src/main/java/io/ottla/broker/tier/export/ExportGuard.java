@@ -2,13 +2,16 @@ package io.ottla.broker.tier.export;
 
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.DiskWork;
+import io.ottla.broker.data.partition.ShardWiring;
+import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.ImageListener;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.storage.dirs.KafkaBarrier;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.log.environment.LogEnvironment;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -22,7 +25,9 @@ public final class ExportGuard implements ImageListener {
     private static final long RETRY_MS = 10_000;
     private static final Logger LOG = LoggerFactory.getLogger(ExportGuard.class);
 
-    private final PartitionTable table;
+    private final Shard shard;
+    private final LogEnvironment environment;
+    private final DiskWork diskThreads;
     private final ClusterViews views;
     private final Path dataFolder;
 
@@ -31,8 +36,10 @@ public final class ExportGuard implements ImageListener {
 
     private boolean isBusy;
 
-    public ExportGuard(PartitionTable table, ClusterViews views, Path dataFolder) {
-        this.table = table;
+    public ExportGuard(ShardWiring wiring, ClusterViews views, Path dataFolder) {
+        this.shard = wiring.shard();
+        this.environment = wiring.environment();
+        this.diskThreads = wiring.diskThreads();
         this.views = views;
         this.dataFolder = dataFolder;
     }
@@ -41,7 +48,7 @@ public final class ExportGuard implements ImageListener {
     @Override
     public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
         if (!delta.brokers().isEmpty() || !delta.configs().isEmpty() || isExported(before) != isExported(after)) {
-            table.shard().sendEvenIfFull(this::update);
+            shard.sendEvenIfFull(this::update);
         }
     }
 
@@ -58,11 +65,10 @@ public final class ExportGuard implements ImageListener {
         boolean isWanted = !isExported(view.image()) && hasTieredTopic(view.image());
         if (!hasBarrier.equals(Optional.of(isWanted))) {
             isBusy = true;
-            Disk disk = table.environment().disk();
-            table.disk()
-                    .submit(
-                            () -> KafkaBarrier.set(disk, dataFolder, isWanted),
-                            failure -> table.shard().sendEvenIfFull(later -> ended(isWanted, failure, later)));
+            Disk disk = environment.disk();
+            diskThreads.submit(
+                    () -> KafkaBarrier.set(disk, dataFolder, isWanted),
+                    failure -> shard.sendEvenIfFull(later -> ended(isWanted, failure, later)));
         }
     }
 

@@ -173,7 +173,7 @@ final class EmptyLeaders implements LeadGate, PartitionWatcher {
             }
             TopicPartition name = partition.name();
             complete.add(name);
-            bucket.table().lifecycle().lead(name, partition.topicId(), partition.settings(), postponed.get(name), turn);
+            bucket.lifecycle().lead(name, partition.topicId(), partition.settings(), postponed.get(name), turn);
         }
 
         /**
@@ -207,7 +207,7 @@ final class EmptyLeaders implements LeadGate, PartitionWatcher {
                                 + " is empty on this broker, and serves no client until tiered storage tells where it ends: "
                                 + reason);
                 if (bucket.tiering().isStoreMissing()) {
-                    bucket.table().failures().lacksRemoteRecords(partition, _ -> true, turn);
+                    bucket.failures().lacksRemoteRecords(partition, _ -> true, turn);
                 }
                 bucket.retry(++failures, turn, this::begin);
             }

@@ -71,7 +71,7 @@ final class LocalRetention implements PartitionWatcher {
         Map<Integer, List<Partition>> byLeader = new TreeMap<>();
         for (Partition partition : List.copyOf(tiered.values())) {
             bucket.ifOpen(partition, turn, () -> {
-                bucket.table().applyRetention(partition, turn);
+                bucket.retention().apply(partition, turn);
                 if (!partition.leadership().leads()
                         && isProgress(partition, dueOffset(partition))
                         && asking.add(partition)) {
@@ -139,6 +139,6 @@ final class LocalRetention implements PartitionWatcher {
         long coveredOffset = listing.reliableWith(leaderLocalStartOffset)
                 .tieredUntil(tier.localStartOffset(), Lineage.of(partition.log()));
         tier.setTieredOffset(Math.min(dueOffset(partition), Math.min(uploadedOffset, coveredOffset)));
-        bucket.table().applyRetention(partition, turn);
+        bucket.retention().apply(partition, turn);
     }
 }

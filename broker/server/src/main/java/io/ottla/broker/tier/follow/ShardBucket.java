@@ -1,8 +1,12 @@
 package io.ottla.broker.tier.follow;
 
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionFailures;
+import io.ottla.broker.data.partition.PartitionLifecycle;
 import io.ottla.broker.data.partition.PartitionReceiver;
 import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.RetentionSteps;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.tier.Lane;
 import io.ottla.broker.tier.Tiering;
@@ -20,9 +24,26 @@ import io.ottla.storage.remote.RemoteSegment;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 /** The bucket, for the partitions of one shard. Used and answered on that shard. A failure comes with its reason. */
-record ShardBucket(Tiering tiering, PartitionTable table) {
+record ShardBucket(
+        Tiering tiering,
+        PartitionTable table,
+        PartitionFailures failures,
+        RetentionSteps retention,
+        PartitionLifecycle lifecycle,
+        RandomGenerator random) {
+    static ShardBucket of(Tiering tiering, ShardWiring wiring) {
+        return new ShardBucket(
+                tiering,
+                wiring.table(),
+                wiring.failures(),
+                wiring.retention(),
+                wiring.lifecycle(),
+                wiring.environment().random());
+    }
+
     void list(Partition partition, Consumer<RemoteListing> done, Consumer<String> failed) {
         tiering.on(table.shard())
                 .list(
@@ -67,7 +88,7 @@ record ShardBucket(Tiering tiering, PartitionTable table) {
     void ifOpen(Partition partition, ShardTurn turn, Runnable work) {
         Consumer<Partition> onOpen = open -> {
             if (open == partition) {
-                table.failures().guarded(partition, turn, work);
+                failures.guarded(partition, turn, work);
             }
         };
         table.findOpen(partition.name(), PartitionReceiver.of(onOpen, error -> {}));
@@ -75,9 +96,7 @@ record ShardBucket(Tiering tiering, PartitionTable table) {
 
     /** Runs {@code task} after the pause for this many failures in a row. */
     void retry(int failures, ShardTurn turn, Runnable task) {
-        long pauseMs = tiering.settings()
-                .backoff()
-                .pauseMs(failures, table.environment().random());
+        long pauseMs = tiering.settings().backoff().pauseMs(failures, random);
         turn.timers().at(Moment.later(turn.nowMs(), pauseMs), nowMs -> task.run());
     }
 }

@@ -3,8 +3,8 @@ package io.ottla.broker.tier.follow;
 import io.ottla.broker.data.follow.RemoteRecords;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.tier.Tiering;
@@ -18,12 +18,12 @@ public record TierFollowing(Tiering tiering, Partitions partitions, ClusterViews
     public void start(PeerCalls trials) {
         for (Shard shard : partitions.shards()) {
             shard.sendEvenIfFull(turn -> {
-                PartitionTable table = partitions.tableOf(shard);
-                var bucket = new ShardBucket(tiering, table);
+                ShardWiring wiring = partitions.wiringOf(shard);
+                var bucket = ShardBucket.of(tiering, wiring);
                 var emptyLeaders = new EmptyLeaders(bucket, views, turn);
-                table.lifecycle().leadThrough(emptyLeaders);
-                table.watch(emptyLeaders, turn);
-                table.watch(new LostEpochs(bucket, turn), turn);
+                wiring.lifecycle().leadThrough(emptyLeaders);
+                wiring.table().watch(emptyLeaders, turn);
+                wiring.table().watch(new LostEpochs(bucket, turn), turn);
                 tiering.on(shard).askThrough(new TrialFetches(shard, trials, leaders.addresses()));
                 new LocalRetention(bucket, leaders, turn).start();
             });
@@ -41,7 +41,7 @@ public record TierFollowing(Tiering tiering, Partitions partitions, ClusterViews
 
     @Override
     public void findPast(Partition partition, Consumer<LogPast> found, Consumer<String> failed) {
-        var bucket = new ShardBucket(tiering, partitions.tableOf(partition.name()));
+        var bucket = ShardBucket.of(tiering, partitions.wiringOf(partition.name()));
         new PastSearch(bucket, leaders, partition, found, failed).begin(skipsAllUploads(partition));
     }
 }

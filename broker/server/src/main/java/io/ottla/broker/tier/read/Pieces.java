@@ -54,7 +54,7 @@ final class Pieces {
         this.loop = loop;
         this.spans = spans;
         aborted = new AbortedSearches(loop, spans);
-        files = loop.table.environment().files().budget();
+        files = loop.environment.files().budget();
         int openFilesMax = Math.min(OPEN_FILES_MAX, files.filesMax() * loop.reads.shardCount() / SHARE_OF_FILES);
         cuts = Cache.inHeap(loop, Cache.Kind.CUTS);
         pieces = new Cache<>(
@@ -71,7 +71,7 @@ final class Pieces {
 
     /** The kernel takes milliseconds to free a file. */
     private void close(Piece piece) {
-        loop.table.coldReads().runElsewhere(piece::close, outcome -> {});
+        loop.coldReads.runElsewhere(piece::close, outcome -> {});
     }
 
     long sizeBytes() {

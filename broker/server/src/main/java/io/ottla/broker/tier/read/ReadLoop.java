@@ -1,14 +1,18 @@
 package io.ottla.broker.tier.read;
 
 import io.ottla.broker.data.partition.Arrival;
+import io.ottla.broker.data.partition.ColdReadGate;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ProgressWaits;
+import io.ottla.broker.data.partition.ShardWiring;
+import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.tier.Lane;
 import io.ottla.broker.tier.ShardTier;
 import io.ottla.broker.tier.StoreJob;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.RefusalReason;
+import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.object.MissingObjectException;
 import io.ottla.storage.remote.RemoteSegment;
 import java.io.IOException;
@@ -28,7 +32,10 @@ final class ReadLoop {
     private static final long TICK_MS = 200;
 
     final TierReads reads;
-    final PartitionTable table;
+    final Shard shard;
+    final ColdReadGate coldReads;
+    final ProgressWaits waits;
+    final LogEnvironment environment;
     final ShardTurn turn;
     private final List<Expiring> stores = new ArrayList<>();
     private final Set<TopicPartition> awaited = new LinkedHashSet<>();
@@ -42,9 +49,12 @@ final class ReadLoop {
         boolean expire();
     }
 
-    ReadLoop(TierReads reads, PartitionTable table, ShardTurn turn) {
+    ReadLoop(TierReads reads, ShardWiring wiring, ShardTurn turn) {
         this.reads = reads;
-        this.table = table;
+        this.shard = wiring.shard();
+        this.coldReads = wiring.coldReads();
+        this.waits = wiring.waits();
+        this.environment = wiring.environment();
         this.turn = turn;
     }
 
@@ -75,7 +85,7 @@ final class ReadLoop {
             BiConsumer<Arrival<T>, Optional<Throwable>> then) {
         reads.tiering.run(
                 Lane.READ,
-                table.shard(),
+                shard,
                 job,
                 value -> {
                     then.accept(Arrival.of(value), Optional.empty());
@@ -89,8 +99,8 @@ final class ReadLoop {
     }
 
     void failed(Partition partition, RemoteSegment segment, Throwable failure) {
-        boolean isDeleted = table.online(partition.name()) != partition
-                || segment.nextOffset() <= partition.log().logStartOffset();
+        boolean isDeleted =
+                !partition.isOnline() || segment.nextOffset() <= partition.log().logStartOffset();
         if (!isDeleted) {
             report(partition, failure instanceof IOException refused ? RefusalReason.of(refused) : failure.toString());
             if (failure instanceof MissingObjectException) {
@@ -106,13 +116,13 @@ final class ReadLoop {
     }
 
     ShardTier tier() {
-        return reads.tiering.on(table.shard());
+        return reads.tiering.on(shard);
     }
 
     void wake() {
-        awaited.forEach(name -> table.waits().changed(name, turn));
+        awaited.forEach(name -> waits.changed(name, turn));
         awaited.clear();
-        retries.forEach(retry -> table.shard().sendEvenIfFull(later -> retry.run()));
+        retries.forEach(retry -> shard.sendEvenIfFull(later -> retry.run()));
         retries.clear();
     }
 

@@ -73,6 +73,6 @@ final class ShardReads implements RemoteRecords {
 
     /** Safe from any thread. */
     void stop() {
-        loop.table.shard().sendEvenIfFull(turn -> loop.stop());
+        loop.shard.sendEvenIfFull(turn -> loop.stop());
     }
 }

@@ -1,7 +1,7 @@
 package io.ottla.broker.tier.read;
 
-import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.dispatch.quota.TokenBucket;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.tier.Tiering;
@@ -40,10 +40,10 @@ public final class TierReads {
     public void start() {
         for (Shard shard : partitions.shards()) {
             shard.sendEvenIfFull(turn -> {
-                PartitionTable table = partitions.tableOf(shard);
-                ShardReads reads = new ShardReads(new ReadLoop(this, table, turn));
+                ShardWiring wiring = partitions.wiringOf(shard);
+                ShardReads reads = new ShardReads(new ReadLoop(this, wiring, turn));
                 shards.add(reads);
-                table.sources().add(reads);
+                wiring.coldReads().sources().add(reads);
             });
         }
     }

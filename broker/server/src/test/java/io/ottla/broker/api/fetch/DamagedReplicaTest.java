@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.ReplicatedTopic;
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ErrorCode;
@@ -42,9 +42,9 @@ class DamagedReplicaTest {
     }
 
     private void noteHole(long offset) {
-        PartitionTable table =
-                broker.service.partitions().tableOf(topic.partition().name());
-        table.shard().send(turn -> table.failures().damaged(topic.partition(), offset, offset + 1, turn));
+        ShardWiring wiring =
+                broker.service.partitions().wiringOf(topic.partition().name());
+        wiring.shard().send(turn -> wiring.failures().damaged(topic.partition(), offset, offset + 1, turn));
         broker.settle();
     }
 
@@ -111,9 +111,9 @@ class DamagedReplicaTest {
     }
 
     private void noteLackedByAll(long offset) {
-        PartitionTable table =
-                broker.service.partitions().tableOf(topic.partition().name());
-        table.shard().send(turn -> table.coldReads().skipBy((partition, damage, asked) -> asked == offset));
+        ShardWiring wiring =
+                broker.service.partitions().wiringOf(topic.partition().name());
+        wiring.shard().send(turn -> wiring.coldReads().skipBy((partition, damage, asked) -> asked == offset));
         broker.settle();
     }
 

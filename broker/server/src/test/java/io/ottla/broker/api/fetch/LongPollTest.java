@@ -237,7 +237,7 @@ class LongPollTest {
                 .all()
                 .forEach(shard -> assertThat(broker.service
                                 .partitions()
-                                .tableOf(shard)
+                                .wiringOf(shard)
                                 .waits()
                                 .size())
                         .isZero());

@@ -7,7 +7,7 @@ import io.ottla.broker.api.ReplicatedTopic;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.api.log.ListOffsetsHandler;
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.partition.PartitionLog;
@@ -57,10 +57,10 @@ class MissingOffsetsTest {
     }
 
     private void append(BatchBuilder batch) {
-        PartitionTable table = broker.service.partitions().tableOf(log.partition());
-        table.shard().send(turn -> {
+        ShardWiring wiring = broker.service.partitions().wiringOf(log.partition());
+        wiring.shard().send(turn -> {
             log.stage(batch.leaderEpoch(0).build(), AppendOrigin.REPLICATION, 0, turn.nowMs());
-            table.touch(topic.partition(), turn);
+            wiring.burst().touch(topic.partition(), turn);
         });
         broker.settle();
     }

@@ -7,7 +7,7 @@ import io.ottla.broker.api.ReplicatedTopic;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.Shard;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
@@ -120,12 +120,12 @@ class SessionModelTest {
         }
 
         private void deleteRecords(Partition partition) {
-            PartitionTable table = broker.service.partitions().tableOf(partition.name());
-            table.shard().send(turn -> {
+            ShardWiring wiring = broker.service.partitions().wiringOf(partition.name());
+            wiring.shard().send(turn -> {
                 long readable =
                         Math.min(partition.highWatermark(), partition.log().heldOffset());
                 partition.log().advanceLogStartOffset(readable);
-                table.touch(partition, turn);
+                wiring.burst().touch(partition, turn);
             });
         }
 
@@ -152,7 +152,7 @@ class SessionModelTest {
             catchUp();
             clients.forEach(SessionClient::close);
             for (Shard shard : broker.shards.all()) {
-                var waits = broker.service.partitions().tableOf(shard).waits();
+                var waits = broker.service.partitions().wiringOf(shard).waits();
                 assertThat(waits.alarms().size())
                         .as("alarms of closed sessions")
                         .isZero();

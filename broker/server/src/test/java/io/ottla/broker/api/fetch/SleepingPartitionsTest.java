@@ -93,19 +93,20 @@ class SleepingPartitionsTest {
     @Test
     void theSessionHearsOfARecordBeforeItsProducer() {
         Partition partition = broker.partition("topic", 0);
-        var table = broker.service.partitions().tableOf(partition.name());
-        int alarmsBefore = table.waits().alarms().size();
+        var wiring = broker.service.partitions().wiringOf(partition.name());
+        int alarmsBefore = wiring.waits().alarms().size();
         List<Integer> alarmsAtAcknowledgement = new ArrayList<>();
 
-        table.shard()
-                .send(turn -> table.append(
-                        partition,
-                        Records.batch(broker.nowMs(), "a").buffer(),
-                        Verification.NO_TICKET,
-                        (short) -1,
-                        turn,
-                        reply -> alarmsAtAcknowledgement.add(
-                                table.waits().alarms().size())));
+        wiring.shard()
+                .send(turn -> wiring.appends()
+                        .append(
+                                partition,
+                                Records.batch(broker.nowMs(), "a").buffer(),
+                                Verification.NO_TICKET,
+                                (short) -1,
+                                turn,
+                                reply -> alarmsAtAcknowledgement.add(
+                                        wiring.waits().alarms().size())));
         broker.settle();
 
         assertThat(alarmsAtAcknowledgement).containsExactly(alarmsBefore - 1);

@@ -60,8 +60,9 @@ class FlushBeforeAckTest {
 
         broker.service
                 .partitions()
-                .tableOf(broker.shards.all().getFirst())
-                .afterAwaitedFlushes(() -> hasPassed.set(true));
+                .wiringOf(broker.shards.all().getFirst())
+                .flushes()
+                .afterAwaited(() -> hasPassed.set(true));
 
         assertThat(hasPassed).isFalse();
         broker.settle();

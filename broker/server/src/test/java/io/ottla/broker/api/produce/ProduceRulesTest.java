@@ -8,7 +8,7 @@ import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.AppendReply;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
@@ -235,11 +235,12 @@ class ProduceRulesTest {
     void aShardRefusesABatchForAnotherTopicOfThatName() {
         broker.createTopic("named", 1);
         Partition partition = broker.partition("named", 0);
-        PartitionTable table = broker.service.partitions().tableOf(partition.name());
+        ShardWiring wiring = broker.service.partitions().wiringOf(partition.name());
         ByteBuffer batch = Records.batch(broker.nowMs(), "a").buffer();
         Replies to = new Replies(new ArrayList<>());
 
-        table.shard().send(turn -> table.append(partition.name(), new Uuid(99, 99), batch, (short) 1, turn, to));
+        wiring.shard()
+                .send(turn -> wiring.appends().append(partition.name(), new Uuid(99, 99), batch, (short) 1, turn, to));
         broker.settle();
 
         assertThat(to.all()).containsExactly(AppendReply.refused(ErrorCode.UNKNOWN_TOPIC_ID));

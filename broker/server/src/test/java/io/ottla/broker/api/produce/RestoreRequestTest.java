@@ -86,7 +86,7 @@ class RestoreRequestTest {
         Partition partition = broker.partition("restored", 0);
         broker.service
                 .partitions()
-                .tableOf(partition.name())
+                .wiringOf(partition.name())
                 .environment()
                 .files()
                 .closeAll();

@@ -56,7 +56,7 @@ class HotKeyTest {
 
     private StateBudget budget() {
         var name = queue.broker.partition(TOPIC, 0).name();
-        return queue.broker.service.partitions().tableOf(name).environment().budget();
+        return queue.broker.service.partitions().wiringOf(name).environment().budget();
     }
 
     private List<String> holdUps() {

@@ -181,7 +181,7 @@ class OrderedQueueTest {
         append(1, Compression.NONE, keys);
         var name = queue.broker.partition(SimulatedQueue.TOPIC, 0).name();
         StateBudget budget =
-                queue.broker.service.partitions().tableOf(name).environment().budget();
+                queue.broker.service.partitions().wiringOf(name).environment().budget();
         long lineBytes = budget.limitBytes() / 4 * 3;
         budget.open(StateKind.SESSIONS).set(lineBytes - budget.usedBytes() - 600_000);
 

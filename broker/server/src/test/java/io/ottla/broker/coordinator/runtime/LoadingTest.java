@@ -291,10 +291,10 @@ class LoadingTest {
         topic.leadAgain();
         diaries.broker.advance(40_000);
         assertThat(diaries.ask(new Command.Read("monday"))).isEqualTo("COORDINATOR_LOAD_IN_PROGRESS");
-        var table =
-                diaries.broker.service.partitions().tableOf(topic.partition().name());
+        var wiring =
+                diaries.broker.service.partitions().wiringOf(topic.partition().name());
         OffsetRange damage = log.health().damage().getFirst();
-        table.shard().send(turn -> table.coldReads().skipBy((partition, range, offset) -> range.equals(damage)));
+        wiring.shard().send(turn -> wiring.coldReads().skipBy((partition, range, offset) -> range.equals(damage)));
 
         diaries.broker.advance(2_000);
         assertThat(diaries.ask(new Command.Read("monday"))).isEqualTo("rain");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.zone.Zones;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.shard.Shard;
@@ -32,16 +32,17 @@ class CommitsForZonesTest {
     @BeforeEach
     void follow() {
         broker.service.partitions().serveBy(zones);
-        PartitionTable table = broker.service.partitions().tableOf(shard);
-        shard.send(turn -> table.watch(
-                new ShardFollower(
-                        table,
-                        leader,
-                        WITHOUT_SELECTOR,
-                        broker.service::storeRecoveryPoint,
-                        new CopyThrottle(broker.service.views()::current),
-                        Optional.empty()),
-                turn));
+        ShardWiring wiring = broker.service.partitions().wiringOf(shard);
+        shard.send(turn -> wiring.table()
+                .watch(
+                        new ShardFollower(
+                                wiring,
+                                leader,
+                                WITHOUT_SELECTOR,
+                                broker.service::storeRecoveryPoint,
+                                new CopyThrottle(broker.service.views()::current),
+                                Optional.empty()),
+                        turn));
         broker.elect(broker.createTopic("topic", 1), 0, LEADER);
     }
 

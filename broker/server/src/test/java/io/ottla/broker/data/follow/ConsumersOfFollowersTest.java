@@ -6,7 +6,7 @@ import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.Shard;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -36,16 +36,17 @@ class ConsumersOfFollowersTest {
 
     @BeforeEach
     void follow() {
-        PartitionTable table = broker.service.partitions().tableOf(shard);
-        shard.send(turn -> table.watch(
-                new ShardFollower(
-                        table,
-                        leader,
-                        SETTINGS,
-                        broker.service::storeRecoveryPoint,
-                        new CopyThrottle(broker.service.views()::current),
-                        Optional.empty()),
-                turn));
+        ShardWiring wiring = broker.service.partitions().wiringOf(shard);
+        shard.send(turn -> wiring.table()
+                .watch(
+                        new ShardFollower(
+                                wiring,
+                                leader,
+                                SETTINGS,
+                                broker.service::storeRecoveryPoint,
+                                new CopyThrottle(broker.service.views()::current),
+                                Optional.empty()),
+                        turn));
         topic = broker.createTopic("topic", 1);
         broker.elect(topic, 0, LEADER);
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.api.ReplicatedTopic;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.GapSource;
@@ -33,17 +33,17 @@ class KeptRecordsTest {
 
     @BeforeEach
     void follow() {
-        PartitionTable table = broker.service.partitions().tableOf(shard);
+        ShardWiring wiring = broker.service.partitions().wiringOf(shard);
         FollowSettings settings =
                 new FollowSettings(SimulatedBroker.NODE_ID, 500, 1, 1 << 20, 1 << 20, 1_000, 30_000, false);
         follower = new ShardFollower(
-                table,
+                wiring,
                 leader,
                 settings,
                 broker.service::storeRecoveryPoint,
                 new CopyThrottle(broker.service.views()::current),
                 Optional.empty());
-        shard.send(turn -> table.watch(follower, turn));
+        shard.send(turn -> wiring.table().watch(follower, turn));
         topic.elect(2);
         for (int offset = 0; offset < 3; offset++) {
             leader.answer(ScriptedLeader.records(offset, 1, "v").highWatermark(1));

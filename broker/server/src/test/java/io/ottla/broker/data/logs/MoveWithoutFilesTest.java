@@ -44,7 +44,7 @@ class MoveWithoutFilesTest {
         Path to = orderMove();
         broker.service
                 .partitions()
-                .tableOf(broker.shards.all().getFirst())
+                .wiringOf(broker.shards.all().getFirst())
                 .environment()
                 .files()
                 .closeAll();

@@ -117,7 +117,7 @@ class OutOfFilesTest {
     private void allowOpenFiles(int most) {
         broker.service
                 .partitions()
-                .tableOf(broker.shards.all().getFirst())
+                .wiringOf(broker.shards.all().getFirst())
                 .environment()
                 .files()
                 .closeAll();

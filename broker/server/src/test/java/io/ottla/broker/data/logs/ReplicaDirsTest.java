@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.DirectoryIds;
@@ -195,10 +195,10 @@ class ReplicaDirsTest {
 
     private void failLogOfPartition1() {
         Partition partition = broker.partition("topic", 1);
-        PartitionTable table = broker.service.partitions().tableOf(partition.name());
-        table.shard()
+        ShardWiring wiring = broker.service.partitions().wiringOf(partition.name());
+        wiring.shard()
                 .send(turn ->
-                        table.failures().failed(partition, new IllegalStateException("the log is damaged"), turn));
+                        wiring.failures().failed(partition, new IllegalStateException("the log is damaged"), turn));
         broker.settle();
     }
 

@@ -55,10 +55,10 @@ class FollowingPartitionTest {
     private void copy(int epoch) {
         ByteBuffer batch = Records.batch(broker.nowMs(), "c").buffer();
         batch.putLong(batch.position(), partition.log().logEndOffset());
-        PartitionTable table = broker.service.partitions().tableOf(partition.name());
-        table.shard().send(turn -> {
+        ShardWiring wiring = broker.service.partitions().wiringOf(partition.name());
+        wiring.shard().send(turn -> {
             partition.log().stage(batch, AppendOrigin.REPLICATION, epoch, turn.nowMs());
-            table.touch(partition, turn);
+            wiring.burst().touch(partition, turn);
         });
         broker.settle();
     }

@@ -184,30 +184,29 @@ class ReplicatedPartitionTest {
     @Test
     void aBatchAppendedDuringAReplyIsWrittenBeforeItWaits() {
         ReplicatedTopic topic = new ReplicatedTopic(broker, 1, 1, 2);
-        PartitionTable table =
-                broker.service.partitions().tableOf(topic.partition().name());
+        ShardWiring wiring =
+                broker.service.partitions().wiringOf(topic.partition().name());
         List<Boolean> unwritten = new ArrayList<>();
-        table.shard().send(turn -> {
-            append(table, topic, -1, turn, new Waiting(() -> {}, () -> {}));
+        wiring.shard().send(turn -> {
+            append(wiring, topic, -1, turn, new Waiting(() -> {}, () -> {}));
             Runnable next = () -> append(
-                    table,
+                    wiring,
                     topic,
                     -1,
                     turn,
                     new Waiting(
                             () -> {},
                             () -> unwritten.add(topic.partition().log().hasStaged())));
-            append(table, topic, 1, turn, new Waiting(next, () -> {}));
+            append(wiring, topic, 1, turn, new Waiting(next, () -> {}));
         });
         broker.settle();
 
         assertThat(unwritten).containsExactly(false);
     }
 
-    private void append(
-            PartitionTable table, ReplicatedTopic topic, int acks, ShardTurn turn, AppendReply.Receiver to) {
+    private void append(ShardWiring wiring, ReplicatedTopic topic, int acks, ShardTurn turn, AppendReply.Receiver to) {
         ByteBuffer batch = Records.batch(broker.nowMs(), "a").buffer();
-        table.append(topic.partition().name(), topic.partition().topicId(), batch, (short) acks, turn, to);
+        wiring.appends().append(topic.partition().name(), topic.partition().topicId(), batch, (short) acks, turn, to);
     }
 
     private record Waiting(Runnable whenAnswered, Runnable whenWritten) implements AppendReply.Receiver {

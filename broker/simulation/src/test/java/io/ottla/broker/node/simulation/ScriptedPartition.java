@@ -6,7 +6,7 @@ import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.ReplicaMoves;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.repair.HoleReport;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.disk.DiskFullException;
@@ -133,11 +133,11 @@ final class ScriptedPartition implements AutoCloseable {
                         && isOpen(state().leader())
                         && node(state().leader()).partition(id()).leadership().leads());
         SimulatedProcess leader = node(state().leader());
-        PartitionTable table = leader.service().orElseThrow().partitions().tableOf(id().name());
-        table.shard().sendEvenIfFull(turn -> {
+        ShardWiring wiring = leader.service().orElseThrow().partitions().wiringOf(id().name());
+        wiring.shard().sendEvenIfFull(turn -> {
             Partition partition = leader.partition(id());
             change.accept(partition.log());
-            table.touch(partition, turn);
+            wiring.burst().touch(partition, turn);
         });
         leader.wake();
         cluster.run(30);

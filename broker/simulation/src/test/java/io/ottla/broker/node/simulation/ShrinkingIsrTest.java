@@ -76,19 +76,20 @@ class ShrinkingIsrTest {
         assertThat(warnings).anyMatch(line -> line.contains("broker 2 has not caught up"));
 
         SimulatedProcess leader = partition.node(1);
-        var table = leader.service()
+        var wiring = leader.service()
                 .orElseThrow()
                 .partitions()
-                .tableOf(partition.id().name());
+                .wiringOf(partition.id().name());
         for (int i = 0; i < 3; i++) {
-            table.shard()
-                    .sendEvenIfFull(turn -> table.append(
-                            leader.partition(partition.id()),
-                            partition.batch("key").build(),
-                            0,
-                            (short) -1,
-                            turn,
-                            reply -> {}));
+            wiring.shard()
+                    .sendEvenIfFull(turn -> wiring.appends()
+                            .append(
+                                    leader.partition(partition.id()),
+                                    partition.batch("key").build(),
+                                    0,
+                                    (short) -1,
+                                    turn,
+                                    reply -> {}));
         }
         leader.wake();
         cluster.run(100);

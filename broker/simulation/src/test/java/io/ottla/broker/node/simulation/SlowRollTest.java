@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.partition.AppendReply;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.storage.producer.Verification;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -26,15 +26,16 @@ final class SlowRollTest {
             script.fill(1);
             SimulatedProcess leader = script.node(script.state().leader());
             Partition partition = leader.partition(script.id());
-            PartitionTable table = leader.service().orElseThrow().partitions().tableOf(partition.name());
+            ShardWiring wiring = leader.service().orElseThrow().partitions().wiringOf(partition.name());
             List<AppendReply> replies = new ArrayList<>();
             AtomicBoolean areStaged = new AtomicBoolean();
 
             leader.threads().speed.set(partition.log().folder().getParent(), WRITE_MS);
-            table.shard().sendEvenIfFull(turn -> {
+            wiring.shard().sendEvenIfFull(turn -> {
                 for (int i = 0; i < BATCHES; i++) {
                     ByteBuffer batch = script.batch("key " + i).build();
-                    table.append(partition, batch, Verification.NO_TICKET, ACKS_OF_LEADER, turn, replies::add);
+                    wiring.appends()
+                            .append(partition, batch, Verification.NO_TICKET, ACKS_OF_LEADER, turn, replies::add);
                 }
                 areStaged.set(true);
             });

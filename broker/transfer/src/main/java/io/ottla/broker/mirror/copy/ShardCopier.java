@@ -1,8 +1,10 @@
 package io.ottla.broker.mirror.copy;
 
+import io.ottla.broker.data.partition.Burst;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.data.partition.PartitionWatcher;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.broker.mirror.report.StopReason;
@@ -13,6 +15,7 @@ import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.shard.LineLimit;
+import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.storage.Backoff;
@@ -40,7 +43,9 @@ public final class ShardCopier implements PartitionWatcher {
     /** Fewer failures in a row are normal while leaders change. */
     private static final int FAILURES_TO_TELL = 8;
 
-    private final PartitionTable table;
+    private final Shard shard;
+    private final PartitionFailures failures;
+    private final Burst burst;
     private final String sourceName;
     private final PeerCalls peers;
     private final CopyLimit limit;
@@ -55,8 +60,10 @@ public final class ShardCopier implements PartitionWatcher {
     public record Snapshot(List<PartitionReport> partitions, Map<ReplicaId, String> unstored) {}
 
     /** @param peers connections for this shard alone, since a fetch holds up the requests behind it */
-    public ShardCopier(PartitionTable table, SourceCluster source, PeerCalls peers, CopyLimit limit, ShardTurn turn) {
-        this.table = table;
+    public ShardCopier(ShardWiring wiring, SourceCluster source, PeerCalls peers, CopyLimit limit, ShardTurn turn) {
+        this.shard = wiring.shard();
+        this.failures = wiring.failures();
+        this.burst = wiring.burst();
         this.sourceName = source.name();
         this.peers = peers;
         this.limit = limit;
@@ -94,9 +101,9 @@ public final class ShardCopier implements PartitionWatcher {
     }
 
     private void begin(Partition partition, TopicMirror mirror) {
-        long lastTimestampMs = table.failures()
-                .guardedRead(partition, turn, () -> partition.log().search().lastTimestamp(), error -> -1L);
-        if (table.online(partition.name()) == partition) {
+        long lastTimestampMs = failures.guardedRead(
+                partition, turn, () -> partition.log().search().lastTimestamp(), error -> -1L);
+        if (partition.isOnline()) {
             Copy copy = new Copy(partition, mirror, lastTimestampMs, turn.nowMs());
             copies.put(copy.name(), copy);
             leaders.find(copy);
@@ -122,11 +129,10 @@ public final class ShardCopier implements PartitionWatcher {
 
     /** Runs a step that uses the log. Returns true if the partition can go on. */
     boolean attempt(Copy copy, Supplier<Optional<Setback>> step) {
-        Optional<Setback> setback = table.failures()
-                .guardedRead(
-                        copy.partition, turn, step, error -> Setback.fault("the mirror's disk refuses its records"));
+        Optional<Setback> setback = failures.guardedRead(
+                copy.partition, turn, step, error -> Setback.fault("the mirror's disk refuses its records"));
         if (isActive(copy)) {
-            table.touch(copy.partition, turn);
+            burst.touch(copy.partition, turn);
             setback.ifPresent(found -> setBack(copy, found));
         }
         return isActive(copy) && setback.isEmpty();
@@ -147,11 +153,11 @@ public final class ShardCopier implements PartitionWatcher {
                         stop.detail());
             }
             case Setback.Fault fault -> {
-                int failures = copy.fail(fault.reason());
-                if (failures == FAILURES_TO_TELL && warnings.admits(turn)) {
+                int failuresInRow = copy.fail(fault.reason());
+                if (failuresInRow == FAILURES_TO_TELL && warnings.admits(turn)) {
                     LOG.warn("Cannot copy {} from {}, and tries again: {}", copy.partition, sourceName, fault.reason());
                 }
-                turn.timers().at(turn.nowMs() + BACKOFF.pauseMs(failures), nowMs -> leaders.find(copy));
+                turn.timers().at(turn.nowMs() + BACKOFF.pauseMs(failuresInRow), nowMs -> leaders.find(copy));
             }
         }
     }
@@ -173,7 +179,7 @@ public final class ShardCopier implements PartitionWatcher {
     private <R> Consumer<Outcome<R>> onShard(Consumer<Outcome<R>> then) {
         return outcome -> {
             if (!(outcome instanceof Outcome.Closed)) {
-                table.shard().sendEvenIfFull(later -> then.accept(outcome));
+                shard.sendEvenIfFull(later -> then.accept(outcome));
             }
         };
     }
@@ -202,8 +208,8 @@ public final class ShardCopier implements PartitionWatcher {
         List<PartitionReport> partitions = new ArrayList<>(copies.size());
         Map<ReplicaId, String> unstored = new LinkedHashMap<>();
         for (Copy copy : copies.values()) {
-            if (table.online(copy.name()) == copy.partition && copy.followStart()) {
-                table.touch(copy.partition, turn);
+            if (copy.partition.isOnline() && copy.followStart()) {
+                burst.touch(copy.partition, turn);
             }
             partitions.add(copy.report(copy.fetcher == null ? OptionalLong.empty() : copy.fetcher.seenMs(copy), nowMs));
             if (!copy.stopped().equals(copy.storedStop)) {
