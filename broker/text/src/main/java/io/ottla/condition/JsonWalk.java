@@ -1,15 +1,30 @@
 package io.ottla.condition;
 
 import io.ottla.storage.json.Json;
+import io.ottla.storage.json.JsonSource;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /**
- * Finds the values at a path in JSON. It builds no tree, since the garbage of a million trees would pause the broker. It
- * does not validate either: any text takes time in proportion to its length.
+ * Finds the values at a path in JSON. It builds no tree, since the garbage of a million trees would pause the broker.
+ * In a text with a syntax error, such as a truncated one, it finds the values before the error.
  */
 public final class JsonWalk {
-    private static final int DEPTH_MAX = 200;
-    private static final char END = '\0';
+    /** Also reads the usual mistakes of producers, such as Python's {@code NaN}. */
+    private static final JsonFactory PARSERS = JsonSource.PARSERS
+            .rebuild()
+            .enable(
+                    JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS,
+                    JsonReadFeature.ALLOW_LEADING_ZEROS_FOR_NUMBERS,
+                    JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS,
+                    JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER,
+                    JsonReadFeature.ALLOW_TRAILING_COMMA)
+            .build();
 
     /** Gets the values at a path. */
     public interface Visitor {
@@ -17,18 +32,23 @@ public final class JsonWalk {
         void found(String text, boolean isLiteral);
     }
 
-    private final String text;
-    private final List<String> path;
-    private final Visitor visitor;
-    private boolean keepsLists;
-    private int at;
+    /** The meaning of an array at the end of the path. */
+    private enum LastArray {
+        EACH_ELEMENT,
+        ONE_VALUE
+    }
 
-    private JsonWalk(String text, List<String> path, Visitor visitor) {
-        this.text = text;
-        this.path = path;
-        this.visitor = visitor;
+    private final String json;
+    private final List<String> path;
+    private final LastArray lastArray;
+    private final Visitor visitor;
+
+    private JsonWalk(String json, List<String> path, LastArray lastArray, Visitor visitor) {
         // Some producers of .NET begin with a byte order mark.
-        this.at = text.startsWith("\uFEFF") ? 1 : 0;
+        this.json = json.startsWith("\uFEFF") ? json.substring(1) : json;
+        this.path = path;
+        this.lastArray = lastArray;
+        this.visitor = visitor;
     }
 
     /**
@@ -36,10 +56,11 @@ public final class JsonWalk {
      * stands for each of its elements. A text that is no JSON is the value of the empty path.
      */
     public static void visit(String text, List<String> path, Visitor visitor) {
-        if (path.isEmpty() && !new JsonWalk(text, path, visitor).isStringOrArray()) {
+        JsonWalk walk = new JsonWalk(text, path, LastArray.EACH_ELEMENT, visitor);
+        if (path.isEmpty() && !walk.isStringOrArray()) {
             visitor.found(text, false);
         } else {
-            new JsonWalk(text, path, visitor).value(0, 0);
+            walk.run();
         }
     }
 
@@ -48,25 +69,8 @@ public final class JsonWalk {
         if (path.isEmpty()) {
             visitor.found(text, false);
         } else {
-            JsonWalk walk = new JsonWalk(text, path, visitor);
-            walk.keepsLists = true;
-            walk.value(0, 0);
+            new JsonWalk(text, path, LastArray.ONE_VALUE, visitor).run();
         }
-    }
-
-    /** False also for a text that only begins like one, such as {@code [INFO] started}. */
-    private boolean isStringOrArray() {
-        if (peek() == '"') {
-            skipString();
-            return peek() == END;
-        }
-        if (!take('[')) {
-            return false;
-        }
-        do {
-            skipValue();
-        } while (take(','));
-        return take(']') && peek() == END;
     }
 
     /** Returns the content of a string in quotes, and any other token unchanged. */
@@ -74,105 +78,63 @@ public final class JsonWalk {
         if (token.length() < 2 || !token.startsWith("\"") || !token.endsWith("\"")) {
             return token;
         }
-        if (token.indexOf('\\') < 0) {
-            return token.substring(1, token.length() - 1);
-        }
         try {
-            return (String) Json.object("{\"\":" + token + "}").get("");
+            return (String) Json.value(token);
         } catch (Json.InvalidJsonException wrongEscape) {
             return token.substring(1, token.length() - 1);
         }
     }
 
-    /** @param step the number of names of the path that lead to this value */
-    private void value(int step, int depth) {
-        if (depth > DEPTH_MAX) {
-            skipValue();
-        } else if (!(keepsLists && step == path.size()) && take('[')) {
-            do {
-                value(step, depth + 1);
-            } while (take(','));
-            take(']');
-        } else if (step == path.size()) {
-            int start = at;
-            skipValue();
-            if (at > start) {
-                visitor.found(unquoted(text.substring(start, at).stripTrailing()), text.charAt(start) != '"');
-            }
-        } else if (take('{')) {
-            fields(step, depth);
-            take('}');
-        } else {
-            skipValue();
+    /** False also for a text that only begins like one, such as {@code [INFO] started}. */
+    private boolean isStringOrArray() {
+        if (!beginsWithOneOf("\"[")) {
+            return false;
+        }
+        try (JsonParser parser = PARSERS.createParser(ObjectReadContext.empty(), json)) {
+            parser.nextToken();
+            return parser.skipChildren().nextToken() == null;
+        } catch (JacksonException _) {
+            return false;
         }
     }
 
-    private void fields(int step, int depth) {
-        while (peek() == '"') {
-            if (takeName(path.get(step)) && take(':')) {
-                value(step + 1, depth + 1);
-            } else {
-                skipValue();
-            }
-            take(',');
+    /** Spares most texts that are no JSON the cost of the parser's exception. */
+    private boolean beginsWithOneOf(String characters) {
+        String stripped = json.stripLeading();
+        return !stripped.isEmpty() && characters.indexOf(stripped.charAt(0)) >= 0;
+    }
+
+    private void run() {
+        if (!beginsWithOneOf("\"[{")) {
+            return;
+        }
+        try (JsonParser parser = PARSERS.createParser(ObjectReadContext.empty(), json)) {
+            parser.nextToken();
+            value(parser, 0);
+        } catch (JacksonException _) {
+            // The visitor has the values before the error.
         }
     }
 
-    /** Moves past a field's name, and tells if it is the wanted one. */
-    private boolean takeName(String wanted) {
-        int start = at;
-        boolean hasEscapes = skipString();
-        return hasEscapes
-                ? unquoted(text.substring(start, at)).equals(wanted)
-                : at - start == wanted.length() + 2 && text.startsWith(wanted, start + 1);
-    }
-
-    /** Moves to the comma or bracket that follows the value. */
-    private void skipValue() {
-        int open = 0;
-        while (at < text.length()) {
-            char next = text.charAt(at);
-            boolean closes = next == '}' || next == ']';
-            if (open == 0 && (closes || next == ',')) {
-                return;
+    /** @param step the number of names of the path that lead to the parser's current value */
+    private void value(JsonParser parser, int step) {
+        boolean isAtEnd = step == path.size();
+        if (parser.hasToken(JsonToken.START_ARRAY) && !(isAtEnd && lastArray == LastArray.ONE_VALUE)) {
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                value(parser, step);
             }
-            if (next == '"') {
-                skipString();
-                continue;
+        } else if (isAtEnd) {
+            boolean isString = parser.hasToken(JsonToken.VALUE_STRING);
+            visitor.found(isString ? parser.getString() : JsonSource.takeValue(parser, json), !isString);
+        } else if (parser.hasToken(JsonToken.START_OBJECT)) {
+            for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+                parser.nextToken();
+                if (name.equals(path.get(step))) {
+                    value(parser, step + 1);
+                } else {
+                    parser.skipChildren();
+                }
             }
-            if (closes) {
-                open--;
-            } else if (next == '{' || next == '[') {
-                open++;
-            }
-            at++;
         }
-    }
-
-    /** Moves past a string, and tells if it has escapes. */
-    private boolean skipString() {
-        boolean hasEscapes = false;
-        at++;
-        while (at < text.length() && text.charAt(at) != '"') {
-            boolean isEscape = text.charAt(at) == '\\';
-            hasEscapes |= isEscape;
-            at += isEscape ? 2 : 1;
-        }
-        at = Math.min(text.length(), at + 1);
-        return hasEscapes;
-    }
-
-    private boolean take(char mark) {
-        boolean isNext = peek() == mark;
-        at += isNext ? 1 : 0;
-        return isNext;
-    }
-
-    /** Skips blanks, and returns the character after them. */
-    private char peek() {
-        while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
-            at++;
-        }
-        return at < text.length() ? text.charAt(at) : END;
     }
 }

@@ -6,18 +6,22 @@ import io.ottla.controller.raft.VoterSet;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.json.Json;
-import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.StringJoiner;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,10 +39,24 @@ import org.slf4j.LoggerFactory;
  *   {"clusterId":"","leaderId":1,"leaderEpoch":2,"votedId":-1,"appliedOffset":0,
  *    "currentVoters":[{"voterId":1}],"data_version":0}
  * </pre>
+ *
+ * Each start reads and writes this file, and loading a JSON parser would delay the start. So the two forms above are
+ * templates, and only a text that differs from them, for example by blanks, goes to the parser.
  */
 final class QuorumStateFile {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumStateFile.class);
     private static final int NO_NODE = -1;
+
+    private static final Pattern TEMPLATES = Pattern.compile("""
+            \\{ (?:"clusterId":"",)?
+            "leaderId":(?<leaderId>-?\\d{1,10}),
+            "leaderEpoch":(?<leaderEpoch>\\d{1,10}),
+            "votedId":(?<votedId>-?\\d{1,10}),
+            (?: "votedDirectoryId":"(?<directory>[\\w-]{22})"
+              | "appliedOffset":0, "currentVoters":\\[ (?<voters>(?:\\{"voterId":\\d{1,10}},?){0,100}) ] ),
+            "data_version":(?<version>[01]) }
+            """, Pattern.COMMENTS);
+    private static final Pattern VOTER_ID = Pattern.compile("\\d+");
 
     private final Disk disk;
     private final Path file;
@@ -87,11 +105,30 @@ final class QuorumStateFile {
         }
         String text = StandardCharsets.UTF_8.decode(content.get()).toString();
         try {
-            return Optional.of(meaning.apply(Json.object(text)));
+            return Optional.of(meaning.apply(fieldsOf(text)));
         } catch (Json.InvalidJsonException | IllegalArgumentException | ArithmeticException damage) {
             LOG.warn("{} is damaged: {}", file, damage.getMessage());
             return Optional.empty();
         }
+    }
+
+    private static Map<String, Object> fieldsOf(String text) throws Json.InvalidJsonException {
+        Matcher template = TEMPLATES.matcher(text);
+        if (!template.matches()) {
+            return Json.object(text);
+        }
+        Map<String, Object> fields = new HashMap<>();
+        for (String name : List.of("leaderId", "leaderEpoch", "votedId")) {
+            fields.put(name, Long.valueOf(template.group(name)));
+        }
+        fields.put("data_version", Long.valueOf(template.group("version")));
+        fields.put("votedDirectoryId", template.group("directory"));
+        List<Object> voters = new ArrayList<>();
+        for (Matcher id = VOTER_ID.matcher(Objects.toString(template.group("voters"), "")); id.find(); ) {
+            voters.add(Map.of("voterId", Long.valueOf(id.group())));
+        }
+        fields.put("currentVoters", voters);
+        return fields;
     }
 
     private static List<Integer> voters(Map<String, Object> fields) {
@@ -130,16 +167,19 @@ final class QuorumStateFile {
     void write(ElectionState state, VoterSet voters, short kraftVersion) throws IOException {
         int leaderId = state.leaderId().orElse(NO_NODE);
         int votedId = state.votedFor().map(ReplicaKey::id).orElse(NO_NODE);
-        JsonObject json = kraftVersion == 0 ? new JsonObject().put("clusterId", "") : new JsonObject();
-        json.put("leaderId", leaderId).put("leaderEpoch", state.epoch()).put("votedId", votedId);
+        String election = "\"leaderId\":" + leaderId + ",\"leaderEpoch\":" + state.epoch() + ",\"votedId\":" + votedId;
+        String json;
         if (kraftVersion == 0) {
-            json.put("appliedOffset", 0)
-                    .put("currentVoters", voters.ids(), id -> new JsonObject().put("voterId", id))
-                    .put("data_version", 0);
+            StringJoiner ids = new StringJoiner(",", "[", "]");
+            for (int id : voters.ids()) {
+                ids.add("{\"voterId\":" + id + "}");
+            }
+            json = "{\"clusterId\":\"\"," + election + ",\"appliedOffset\":0,\"currentVoters\":" + ids
+                    + ",\"data_version\":0}";
         } else {
             Uuid votedDirectory = state.votedFor().map(ReplicaKey::directoryId).orElse(Uuid.ZERO);
-            json.put("votedDirectoryId", votedDirectory.toString()).put("data_version", 1);
+            json = "{" + election + ",\"votedDirectoryId\":\"" + votedDirectory + "\",\"data_version\":1}";
         }
-        AtomicFile.replace(disk, file, ByteBuffer.wrap(json.toBytes()));
+        AtomicFile.replace(disk, file, ByteBuffer.wrap(json.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -4,13 +4,14 @@ import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.journal.JournalFolder;
 import io.ottla.storage.json.Json;
-import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The file {@code .kafka_cleanshutdown}, which a broker writes to a data folder when it stops cleanly. It holds the
@@ -21,9 +22,12 @@ import java.util.OptionalLong;
 public record CleanShutdownMarker(OptionalLong brokerEpoch) {
     public static final String FILE_NAME = JournalFolder.BARRIER;
 
+    /** The text that Ottla and Kafka write. Each restart reads it, and so need not load a JSON parser. */
+    private static final Pattern USUAL_TEXT = Pattern.compile("\\{\"version\":0,\"brokerEpoch\":(-?\\d{1,18})}");
+
     static void write(Disk disk, Path logDir, long brokerEpoch) throws IOException {
-        JsonObject json = new JsonObject().put("version", 0).put("brokerEpoch", brokerEpoch);
-        AtomicFile.replace(disk, logDir.resolve(FILE_NAME), ByteBuffer.wrap(json.toBytes()));
+        String json = "{\"version\":0,\"brokerEpoch\":" + brokerEpoch + "}";
+        AtomicFile.replace(disk, logDir.resolve(FILE_NAME), ByteBuffer.wrap(json.getBytes(StandardCharsets.UTF_8)));
     }
 
     static Optional<CleanShutdownMarker> read(Disk disk, Path logDir) throws IOException {
@@ -47,6 +51,10 @@ public record CleanShutdownMarker(OptionalLong brokerEpoch) {
     }
 
     private static OptionalLong brokerEpochIn(String json) {
+        Matcher usual = USUAL_TEXT.matcher(json);
+        if (usual.matches()) {
+            return OptionalLong.of(Long.parseLong(usual.group(1)));
+        }
         try {
             return Json.object(json).get("brokerEpoch") instanceof Long epoch
                     ? OptionalLong.of(epoch)

@@ -1,109 +1,84 @@
 package io.ottla.storage.json;
 
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntConsumer;
+import org.apache.commons.io.output.CountingOutputStream;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
 
 /**
- * Writes what {@link Json} reads: maps, collections, texts, numbers, booleans and null. The result has no blanks, and
- * the bytes that Jackson would write. So it serves as a key that other programs spell too.
+ * Writes what {@link Json} reads: maps, collections, texts, numbers, booleans and null. The result has no blanks.
+ *
+ * <p>Keys of the schema registry's topic are written this way, and must equal those of other registries byte for byte.
+ * So an emoji becomes two escapes, as with Jackson 2.
  */
 public final class CompactJson {
-    private static final HexFormat HEX = HexFormat.of().withUpperCase();
-    private static final String WITH_SHORT_ESCAPE = "\"\\\b\f\n\r\t";
-    private static final String SHORT_ESCAPES = "\"\\bfnrt";
+    private static final JsonFactory GENERATORS = JsonFactory.builder()
+            .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
+            .build();
 
-    /** Takes each character. None is a surrogate. */
-    private final IntConsumer text;
-
-    private CompactJson(IntConsumer text) {
-        this.text = text;
-    }
+    private CompactJson() {}
 
     public static String of(Object value) {
-        StringBuilder text = new StringBuilder();
-        new CompactJson(letter -> text.append((char) letter)).write(value);
-        return text.toString();
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        write(value, GENERATORS, bytes);
+        return bytes.toString(StandardCharsets.UTF_8);
     }
 
     /** Returns the text in UTF-8; empty if it has more than {@code bytesMax}. Measures first, and allocates only the result. */
     public static Optional<byte[]> inUtf8(Object value, int bytesMax) {
-        long[] size = {0};
-        new CompactJson(letter -> size[0] += letter < 0x80 ? 1 : letter < 0x800 ? 2 : 3).write(value);
-        if (size[0] > bytesMax) {
+        CountingOutputStream counter = new CountingOutputStream(OutputStream.nullOutputStream());
+        write(value, GENERATORS, counter);
+        if (counter.getByteCount() > bytesMax) {
             return Optional.empty();
         }
-        ByteBuffer bytes = ByteBuffer.allocate((int) size[0]);
-        new CompactJson(letter -> encode(letter, bytes)).write(value);
+        ByteBuffer bytes = ByteBuffer.allocate(counter.getCount());
+        write(value, GENERATORS, new OutputStream() {
+            @Override
+            public void write(int next) {
+                bytes.put((byte) next);
+            }
+
+            @Override
+            public void write(byte[] next, int offset, int length) {
+                bytes.put(next, offset, length);
+            }
+        });
         return Optional.of(bytes.array());
     }
 
-    private static void encode(int letter, ByteBuffer bytes) {
-        if (letter < 0x80) {
-            bytes.put((byte) letter);
-            return;
-        }
-        if (letter < 0x800) {
-            bytes.put((byte) (0xC0 | letter >> 6));
-        } else {
-            bytes.put((byte) (0xE0 | letter >> 12)).put((byte) (0x80 | (letter >> 6 & 0x3F)));
-        }
-        bytes.put((byte) (0x80 | (letter & 0x3F)));
-    }
-
-    private void append(String plain) {
-        for (int index = 0; index < plain.length(); index++) {
-            text.accept(plain.charAt(index));
+    static void write(Object value, JsonFactory generators, OutputStream out) {
+        try (JsonGenerator json = generators.createGenerator(ObjectWriteContext.empty(), out)) {
+            write(value, json);
         }
     }
 
-    private void write(Object value) {
-        if (value instanceof Map<?, ?> map) {
-            writeAll('{', map.entrySet(), '}');
-        } else if (value instanceof Collection<?> values) {
-            writeAll('[', values, ']');
-        } else if (value instanceof Map.Entry<?, ?> field) {
-            quote(field.getKey().toString());
-            text.accept(':');
-            write(field.getValue());
-        } else if (value instanceof Double number && !Double.isFinite(number)) {
-            append("null");
-        } else if (value == null || value instanceof Number || value instanceof Boolean) {
-            append(String.valueOf(value));
-        } else {
-            quote(value.toString());
-        }
-    }
-
-    private void writeAll(char open, Collection<?> values, char close) {
-        text.accept(open);
-        String separator = "";
-        for (Object value : values) {
-            append(separator);
-            write(value);
-            separator = ",";
-        }
-        text.accept(close);
-    }
-
-    private void quote(String value) {
-        text.accept('"');
-        for (int index = 0; index < value.length(); index++) {
-            char letter = value.charAt(index);
-            int escape = letter > '"' && letter != '\\' ? -1 : WITH_SHORT_ESCAPE.indexOf(letter);
-            if (escape >= 0) {
-                text.accept('\\');
-                text.accept(SHORT_ESCAPES.charAt(escape));
-            } else if (letter < ' ' || Character.isSurrogate(letter)) {
-                append("\\u");
-                append(HEX.toHexDigits(letter));
-            } else {
-                text.accept(letter);
+    private static void write(Object value, JsonGenerator json) {
+        switch (value) {
+            case null -> json.writeNull();
+            case String text -> json.writeString(text);
+            case Long number -> json.writeNumber(number);
+            case Double number when !Double.isFinite(number) -> json.writeNull();
+            case Number number -> json.writeNumber(number.toString());
+            case Boolean truth -> json.writeBoolean(truth);
+            case Map<?, ?> fields -> {
+                json.writeStartObject();
+                fields.forEach((name, field) -> write(field, json.writeName(name.toString())));
+                json.writeEndObject();
             }
+            case Collection<?> elements -> {
+                json.writeStartArray();
+                elements.forEach(element -> write(element, json));
+                json.writeEndArray();
+            }
+            default -> json.writeString(value.toString());
         }
-        text.accept('"');
     }
 }

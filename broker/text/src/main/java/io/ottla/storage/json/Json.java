@@ -5,179 +5,128 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
- * Reads untrusted JSON objects (RFC 8259), and refuses an object that has a name twice. Objects become maps, and
- * arrays become lists. An integer becomes a {@code Long} if it fits, and any other number a {@code Double}.
+ * Reads untrusted JSON (RFC 8259). Objects become maps, and arrays become lists. An integer becomes a {@code Long} if
+ * it fits, and any other number a {@code Double}; {@link JsonSource} has the exact digits.
+ *
+ * <p>A text is refused if an object has a name twice, or if a value lies within more than {@value #DEPTH_MAX} objects
+ * and arrays. The caller limits the length of the text.
  */
 public final class Json {
     private static final int DEPTH_MAX = 20;
-    private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
 
-    private final String text;
-    private int at;
+    /** An escaped backslash, or the escape of a surrogate with its digits in group 1. */
+    private static final Pattern SURROGATE_ESCAPE = Pattern.compile("\\\\(?:\\\\|u([dD][89a-fA-F]\\p{XDigit}{2}))");
 
-    private Json(String text) {
-        this.text = text;
-    }
+    private Json() {}
 
-    /** The text is no JSON object. */
+    /** The text is not the expected JSON. The message quotes nothing of the text, which may have secrets. */
     public static final class InvalidJsonException extends Exception {
         private static final long serialVersionUID = 1L;
 
+        /** May be null. */
+        private final String member;
+
         public InvalidJsonException() {
+            this(null);
+        }
+
+        InvalidJsonException(String member) {
             super("no valid JSON object", null, false, false);
+            this.member = member;
+        }
+
+        /** The name of the member with the invalid value, if {@link JsonSource#members} has found one. */
+        public Optional<String> member() {
+            return Optional.ofNullable(member);
         }
     }
 
+    /** Reads a text that is exactly one object. */
+    @SuppressWarnings("unchecked")
     public static Map<String, Object> object(String text) throws InvalidJsonException {
-        Json json = new Json(text);
-        json.skipBlanks();
-        json.take('{');
-        Map<String, Object> object = json.restOfObject(0);
-        json.skipBlanks();
-        if (json.at < text.length()) {
-            throw new InvalidJsonException();
+        if (value(text) instanceof Map<?, ?> object) {
+            return (Map<String, Object>) object;
         }
-        return object;
+        throw new InvalidJsonException();
     }
 
-    private Object value(int depth) throws InvalidJsonException {
-        if (depth > DEPTH_MAX) {
-            throw new InvalidJsonException();
-        }
-        skipBlanks();
-        char first = next();
-        return switch (first) {
-            case '{' -> restOfObject(depth);
-            case '[' -> restOfArray(depth);
-            case '"' -> restOfString();
-            case 't' -> word("rue", true);
-            case 'f' -> word("alse", false);
-            case 'n' -> word("ull", null);
-            default -> number();
-        };
-    }
-
-    private Map<String, Object> restOfObject(int depth) throws InvalidJsonException {
-        Map<String, Object> object = new LinkedHashMap<>();
-        skipBlanks();
-        if (skip('}')) {
-            return object;
-        }
-        do {
-            skipBlanks();
-            take('"');
-            String name = restOfString();
-            skipBlanks();
-            take(':');
-            Object value = value(depth + 1);
-            if (object.containsKey(name)) {
+    /** Reads a text that is exactly one value of any type. Returns null for JSON's null. */
+    public static Object value(String text) throws InvalidJsonException {
+        try (JsonParser parser = JsonSource.parserOf(withPlainSurrogates(text))) {
+            parser.nextToken();
+            Object value = currentValue(parser, 0);
+            if (parser.nextToken() != null) {
                 throw new InvalidJsonException();
             }
-            object.put(name, value);
-            skipBlanks();
-        } while (skip(','));
-        take('}');
-        return object;
-    }
-
-    private List<Object> restOfArray(int depth) throws InvalidJsonException {
-        List<Object> array = new ArrayList<>();
-        skipBlanks();
-        if (skip(']')) {
-            return array;
+            return value;
+        } catch (JacksonException _) {
+            throw new InvalidJsonException();
         }
-        do {
-            array.add(value(depth + 1));
-            skipBlanks();
-        } while (skip(','));
-        take(']');
-        return array;
     }
 
-    private String restOfString() throws InvalidJsonException {
-        StringBuilder string = new StringBuilder();
-        for (char letter = next(); letter != '"'; letter = next()) {
-            if (letter < ' ') {
-                throw new InvalidJsonException();
-            }
-            string.append(letter == '\\' ? escaped() : letter);
+    /**
+     * Replaces the escape of each surrogate by the surrogate itself. Jackson refuses a name with an escaped half of a
+     * pair, but the RFC allows such names, and a schema registry may have stored them.
+     */
+    public static String withPlainSurrogates(String json) {
+        if (json.indexOf('\\') < 0) {
+            return json;
         }
-        return string.toString();
+        return SURROGATE_ESCAPE
+                .matcher(json)
+                .replaceAll(escape ->
+                        escape.group(1) == null ? "$0" : Character.toString(HexFormat.fromHexDigits(escape.group(1))));
     }
 
-    private char escaped() throws InvalidJsonException {
-        char letter = next();
-        return switch (letter) {
-            case '"', '\\', '/' -> letter;
-            case 'b' -> '\b';
-            case 'f' -> '\f';
-            case 'n' -> '\n';
-            case 'r' -> '\r';
-            case 't' -> '\t';
-            case 'u' -> unicode();
+    private static Object currentValue(JsonParser parser, int depth) throws InvalidJsonException {
+        if (depth > DEPTH_MAX || !parser.hasCurrentToken()) {
+            throw new InvalidJsonException();
+        }
+        return switch (parser.currentToken()) {
+            case START_OBJECT -> restOfObject(parser, depth);
+            case START_ARRAY -> restOfArray(parser, depth);
+            case VALUE_STRING -> parser.getString();
+            case VALUE_NUMBER_INT -> integer(parser.getString());
+            case VALUE_NUMBER_FLOAT -> Double.valueOf(parser.getString());
+            case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
+            case VALUE_NULL -> null;
             default -> throw new InvalidJsonException();
         };
     }
 
-    private char unicode() throws InvalidJsonException {
-        int code = 0;
-        for (int i = 0; i < 4; i++) {
-            char digit = next();
-            if (!HexFormat.isHexDigit(digit)) {
+    private static Map<String, Object> restOfObject(JsonParser parser, int depth) throws InvalidJsonException {
+        Map<String, Object> object = new LinkedHashMap<>();
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+            if (object.containsKey(name)) {
                 throw new InvalidJsonException();
             }
-            code = code << 4 | HexFormat.fromHexDigit(digit);
+            parser.nextToken();
+            object.put(name, currentValue(parser, depth + 1));
         }
-        return (char) code;
+        return object;
     }
 
-    private Object word(String rest, Object value) throws InvalidJsonException {
-        if (!text.startsWith(rest, at)) {
-            throw new InvalidJsonException();
+    private static List<Object> restOfArray(JsonParser parser, int depth) throws InvalidJsonException {
+        List<Object> array = new ArrayList<>();
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            array.add(currentValue(parser, depth + 1));
         }
-        at += rest.length();
-        return value;
+        return array;
     }
 
-    private Number number() throws InvalidJsonException {
-        Matcher number = NUMBER.matcher(text).region(at - 1, text.length());
-        if (!number.lookingAt()) {
-            throw new InvalidJsonException();
-        }
-        at = number.end();
+    /** Avoids a {@code BigInteger}, whose parsing time grows faster than the number of digits. */
+    private static Number integer(String digits) {
         try {
-            return Long.valueOf(number.group());
-        } catch (NumberFormatException noLong) {
-            return Double.valueOf(number.group());
-        }
-    }
-
-    private char next() throws InvalidJsonException {
-        if (at == text.length()) {
-            throw new InvalidJsonException();
-        }
-        return text.charAt(at++);
-    }
-
-    private void take(char expected) throws InvalidJsonException {
-        if (next() != expected) {
-            throw new InvalidJsonException();
-        }
-    }
-
-    private boolean skip(char mark) {
-        boolean isNext = at < text.length() && text.charAt(at) == mark;
-        at += isNext ? 1 : 0;
-        return isNext;
-    }
-
-    private void skipBlanks() {
-        while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
-            at++;
+            return Long.valueOf(digits);
+        } catch (NumberFormatException _) {
+            return Double.valueOf(digits);
         }
     }
 }

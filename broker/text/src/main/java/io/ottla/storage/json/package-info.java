@@ -1,2 +1,13 @@
-/** Reads and writes JSON, for the small files of a data folder. The console and the logins with tokens use it too. */
+/**
+ * Typed views over the tokens of Jackson's streaming parser and generator.
+ *
+ * <ul>
+ *   <li>{@link io.ottla.storage.json.Json} reads a text into maps and lists, and {@link
+ *       io.ottla.storage.json.JsonFields} reads their fields by type.
+ *   <li>{@link io.ottla.storage.json.JsonSource} returns the parts of a text as they are written.
+ *   <li>{@link io.ottla.storage.json.JsonObject} writes ASCII, and {@link io.ottla.storage.json.CompactJson} UTF-8.
+ * </ul>
+ *
+ * A node without further features starts without this package, since loading Jackson takes time.
+ */
 package io.ottla.storage.json;

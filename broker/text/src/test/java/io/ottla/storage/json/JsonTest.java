@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests which texts are numbers in JSON. */
+/** Tests which numbers and names are read. */
 class JsonTest {
 
     @Test
@@ -22,6 +22,13 @@ class JsonTest {
     void integersAreExactAsFarAsALongGoes() throws InvalidJsonException {
         assertThat(Json.object("{\"a\":9223372036854775807,\"b\":9223372036854775808}"))
                 .isEqualTo(Map.of("a", Long.MAX_VALUE, "b", 0x1p63));
+    }
+
+    @Test
+    void aNameMayHaveHalfOfASurrogatePair() throws InvalidJsonException {
+        Map<String, Object> stored = Map.of("\uD800 \\uD800", "\uD83D\uDE00");
+
+        assertThat(Json.object(CompactJson.of(stored))).isEqualTo(stored);
     }
 
     @ParameterizedTest

@@ -2,11 +2,12 @@ package io.ottla.tools.decode;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** Collects output as bytes. A record's bytes are not turned into a string, which would cost more than reading them. */
-public final class ByteText {
+public final class ByteText extends OutputStream {
     private byte[] bytes = new byte[1 << 10];
     private int size;
 
@@ -25,14 +26,20 @@ public final class ByteText {
     }
 
     public ByteText add(byte[] more) {
-        return add(more, 0, more.length);
+        write(more, 0, more.length);
+        return this;
     }
 
-    ByteText add(byte[] more, int from, int end) {
-        reserve(end - from);
-        System.arraycopy(more, from, bytes, size, end - from);
-        size += end - from;
-        return this;
+    @Override
+    public void write(int next) {
+        add((char) next);
+    }
+
+    @Override
+    public void write(byte[] more, int offset, int length) {
+        reserve(length);
+        System.arraycopy(more, offset, bytes, size, length);
+        size += length;
     }
 
     private void reserve(int more) {

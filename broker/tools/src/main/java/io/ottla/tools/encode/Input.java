@@ -181,22 +181,24 @@ public final class Input implements Drafts {
     }
 
     private String completed(String first) throws IOException {
-        int depth = Brackets.depthAfter(first, 0);
-        if (depth <= 0) {
-            return first;
-        }
-        StringBuilder text = new StringBuilder(first);
-        // A large value is one long line, while a missing bracket gathers many lines.
-        int longest = first.length();
-        while (depth > 0) {
-            if (text.length() - longest > Limits.JSON_LENGTH_MAX) {
-                throw new FailedException("a bracket is still open after " + Limits.JSON_LENGTH_MAX + " characters");
+        try (UnfinishedJson json = new UnfinishedJson()) {
+            if (!json.continuesAfter(first)) {
+                return first;
             }
-            String line = lines.next().orElseThrow(() -> new FailedException("a bracket is never closed"));
-            text.append('\n').append(line);
-            longest = Math.max(longest, line.length());
-            depth = Brackets.depthAfter(line, depth);
+            StringBuilder text = new StringBuilder(first);
+            // A large value is one long line, while a missing bracket gathers many lines.
+            int longest = first.length();
+            String line;
+            do {
+                if (text.length() - longest > Limits.JSON_LENGTH_MAX) {
+                    throw new FailedException(
+                            "a bracket is still open after " + Limits.JSON_LENGTH_MAX + " characters");
+                }
+                line = lines.next().orElseThrow(() -> new FailedException("a bracket is never closed"));
+                text.append('\n').append(line);
+                longest = Math.max(longest, line.length());
+            } while (json.continuesAfter(line));
+            return text.toString();
         }
-        return text.toString();
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.tools.encode;
 
+import io.ottla.storage.json.JsonSource;
 import io.ottla.tools.command.FailedException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -8,10 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The numbers in a JSON text, each with its path, as they are written. */
+/** Recognizes the numbers of a JSON text that a program has rounded to doubles, and gives them their digits back. */
 final class JsonNumbers {
     /** A program prints a double with at most this many significant digits. */
     private static final int DOUBLE_DIGITS_MAX = 17;
@@ -20,7 +20,10 @@ final class JsonNumbers {
     private static final int SUSPECT_DIGITS_MIN = 15;
 
     private static final double EXACT_MAX = 0x1p53;
-    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,500}(?:\\.\\d{1,500})?(?:[eE][-+]?\\d{1,4})?");
+
+    /** Other numbers stay as they are, since their exact value would take long to compute. */
+    private static final Pattern OF_USUAL_SIZE =
+            Pattern.compile("-?\\d{1,500}(?:\\.\\d{1,500})?(?:[eE][-+]?\\d{1,4})?");
 
     private record Token(String path, int start, String text, BigDecimal exact, double asDouble) {
         boolean hasValueOf(Token other) {
@@ -52,26 +55,10 @@ final class JsonNumbers {
 
     JsonNumbers(String json) {
         this.json = json;
-        // Each open bracket has a step: the index in a list, or the last name in an object.
-        List<Object> steps = new ArrayList<>();
-        Matcher number = NUMBER.matcher(json);
-        int at = 0;
-        while (at < json.length()) {
-            char letter = json.charAt(at);
-            int next = Math.min(Brackets.after(json, at), json.length());
-            if (letter == '{' || letter == '[') {
-                steps.add(letter == '[' ? 0 : "");
-            } else if (!steps.isEmpty() && (letter == '}' || letter == ']')) {
-                steps.removeLast();
-            } else if (!steps.isEmpty() && letter == ',') {
-                steps.add(steps.removeLast() instanceof Integer index ? index + 1 : "");
-            } else if (!steps.isEmpty() && letter == '"' && steps.getLast().equals("")) {
-                steps.set(steps.size() - 1, json.substring(at, next));
-            } else if (letter != '"' && number.region(at, json.length()).lookingAt()) {
-                add(steps.toString(), at, number.group());
-                next = number.end();
+        for (JsonSource.WrittenNumber number : JsonSource.numbers(json)) {
+            if (OF_USUAL_SIZE.matcher(number.text()).matches()) {
+                add(number.pointer(), number.start(), number.text());
             }
-            at = next;
         }
     }
 

@@ -21,10 +21,10 @@ public final class LargeNumbers {
         }
     }
 
-    /** Skips strings, which often have long ids. */
+    /** Spares most texts the parser. */
     private static boolean hasManyDigits(String json) {
         int digits = 0;
-        for (int at = 0; at < json.length() && digits < DIGITS_MIN; at = Brackets.after(json, at)) {
+        for (int at = 0; at < json.length() && digits < DIGITS_MIN; at++) {
             digits = Character.isDigit(json.charAt(at)) ? digits + 1 : 0;
         }
         return digits == DIGITS_MIN;

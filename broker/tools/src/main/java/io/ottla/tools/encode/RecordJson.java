@@ -3,6 +3,7 @@ package io.ottla.tools.encode;
 import io.ottla.schemas.payload.Framed;
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.JsonFields;
+import io.ottla.storage.json.JsonSource;
 import io.ottla.tools.command.FailedException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -39,14 +40,23 @@ public record RecordJson(Map<String, String> members) {
 
     /** Empty unless the text is an object. */
     public static Optional<RecordJson> of(String text) {
-        return Brackets.membersOf(text).map(RecordJson::new);
+        try {
+            return Optional.of(new RecordJson(JsonSource.members(text)));
+        } catch (Json.InvalidJsonException _) {
+            return Optional.empty();
+        }
     }
 
     /** @throws FailedException unless the text is an object */
     public static RecordJson required(String text) {
-        return of(text).orElseThrow(() ->
-                new FailedException("a record must be one object of JSON, such as {\"key\":\"a\",\"value\":{\"id\":17}}"
-                        + (text.strip().startsWith("[") ? "; pass a list through jq '.[]'" : "")));
+        try {
+            return new RecordJson(JsonSource.members(text));
+        } catch (Json.InvalidJsonException invalid) {
+            throw new FailedException(invalid.member()
+                    .map(name -> "the record's '" + name + "' must be valid JSON")
+                    .orElse("a record must be one object of JSON, such as {\"key\":\"a\",\"value\":{\"id\":17}}"
+                            + (text.strip().startsWith("[") ? "; pass a list through jq '.[]'" : "")));
+        }
     }
 
     /** Tells if {@code ottla write} takes a first line for a record, without an option. */
@@ -132,7 +142,7 @@ public record RecordJson(Map<String, String> members) {
     private <T> Optional<T> read(String name, String expected, BiFunction<JsonFields, String, T> reader) {
         String json = members.get(name);
         try {
-            Object value = json == null ? null : Brackets.valueOf(json);
+            Object value = json == null ? null : Json.value(json);
             return value == null
                     ? Optional.empty()
                     : Optional.ofNullable(reader.apply(new JsonFields(Map.of(name, value)), name));

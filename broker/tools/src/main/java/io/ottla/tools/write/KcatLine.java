@@ -2,7 +2,6 @@ package io.ottla.tools.write;
 
 import io.ottla.storage.json.CompactJson;
 import io.ottla.storage.json.Json;
-import io.ottla.tools.encode.Brackets;
 import io.ottla.tools.encode.RecordJson;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -38,7 +37,7 @@ final class KcatLine {
     /** Turns a list of names and values into a list of objects. {@link RecordJson} judges all other forms. */
     private static String headersOf(String json) {
         try {
-            if (!(Brackets.valueOf(json) instanceof List<?> flat)) {
+            if (!(Json.value(json) instanceof List<?> flat)) {
                 return json;
             }
             List<Map<String, Object>> headers = new ArrayList<>();

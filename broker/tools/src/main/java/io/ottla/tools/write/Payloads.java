@@ -5,10 +5,10 @@ import io.ottla.option.Option;
 import io.ottla.option.WrongUseException;
 import io.ottla.schemas.payload.Framed;
 import io.ottla.storage.json.Json;
+import io.ottla.storage.json.JsonSource;
 import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.FailedException;
 import io.ottla.tools.decode.Decoded;
-import io.ottla.tools.encode.Brackets;
 import io.ottla.tools.encode.Doubts;
 import io.ottla.tools.encode.Draft;
 import io.ottla.tools.encode.LargeNumbers;
@@ -147,8 +147,8 @@ final class Payloads {
 
     private static String plainJson(Part part, String json) {
         try {
-            Brackets.valueOf(json);
-            return Brackets.compact(json);
+            Json.value(json);
+            return JsonSource.compact(json);
         } catch (Json.InvalidJsonException invalid) {
             throw new FailedException("the record's '" + part.field() + "' must be valid JSON");
         }

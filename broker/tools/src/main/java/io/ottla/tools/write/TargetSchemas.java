@@ -8,7 +8,6 @@ import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.payload.Framed;
 import io.ottla.storage.json.Json;
 import io.ottla.tools.decode.Decoded;
-import io.ottla.tools.encode.Brackets;
 import io.ottla.tools.encode.Doubts;
 import io.ottla.tools.encode.Draft;
 import io.ottla.tools.registry.LazyRegistry;
@@ -162,8 +161,8 @@ final class TargetSchemas {
             ParsedSchema schema = schemaOf(id);
             byte[] payload =
                     schema.write(text.json(), text.types(), JsonForm.PLAIN).bytes();
-            Object values = Brackets.valueOf(schema.toJson(ByteBuffer.wrap(payload)));
-            return Objects.equals(values, Brackets.valueOf(text.json())) ? Optional.of(payload) : Optional.empty();
+            Object values = Json.value(schema.toJson(ByteBuffer.wrap(payload)));
+            return Objects.equals(values, Json.value(text.json())) ? Optional.of(payload) : Optional.empty();
         } catch (UndecodableException | UnencodableException | Json.InvalidJsonException misfit) {
             return Optional.empty();
         }

@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.schemas.TestRegistry;
 import io.ottla.tools.command.FailedException;
-import io.ottla.tools.decode.ByteText;
-import io.ottla.tools.decode.JsonLine;
 import io.ottla.tools.read.FakeLogs;
 import io.ottla.tools.read.Printed;
 import io.ottla.tools.registry.FakeRegistry;
@@ -210,10 +208,9 @@ class RoundTripTest {
     @Test
     void aLargeValueMayBeALineOfIndentedJson() {
         FakeLogs copy = new FakeLogs(1);
-        ByteText field = new ByteText();
-        new JsonLine(field).bytes("value", new byte[3_000_000]);
+        String value = "\\u0000".repeat(3_000_000);
 
-        Written.into(copy, registry, "{\n\"key\":null\n" + field.drain() + "\n}\n", "--json");
+        Written.into(copy, registry, "{\n\"key\":null,\n\"value\":\"" + value + "\"\n}\n", "--json");
 
         assertThat(copy.records().getFirst().value().length).isEqualTo(3_000_000);
     }

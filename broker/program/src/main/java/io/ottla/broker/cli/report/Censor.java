@@ -4,7 +4,6 @@ import static io.ottla.broker.config.Secrets.HIDDEN;
 
 import io.ottla.broker.config.Secrets;
 import io.ottla.broker.config.UnknownKeys;
-import io.ottla.storage.json.Json;
 import io.ottla.storage.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
@@ -29,9 +28,6 @@ public final class Censor {
     private static final Pattern THROWN_WITH_MESSAGE = Pattern.compile("\\b(" + THROWN + "): ");
     private static final Pattern TRUSTED_THROWN = Pattern.compile(
             "(io\\.ottla\\.(broker|controller|storage|wire)|java\\.(io|nio|net)|javax\\.net\\.ssl)\\..*");
-
-    /** A text in JSON. A colon follows the name of a field. */
-    private static final Pattern JSON_TEXT = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"(?<colon>:)?");
 
     /** Each pattern's first group stays, and the rest of its match is hidden. */
     private static final List<Pattern> SUSPECTS = List.of(
@@ -94,18 +90,7 @@ public final class Censor {
 
     /** Returns an object as JSON, with each of its texts censored. */
     public String apply(JsonObject json) {
-        return JSON_TEXT
-                .matcher(json.toString())
-                .replaceAll(text -> Matcher.quoteReplacement(
-                        text.group("colon") == null ? JsonObject.quoted(apply(unquoted(text.group()))) : text.group()));
-    }
-
-    private static String unquoted(String text) {
-        try {
-            return (String) Json.object("{\"text\":" + text + "}").get("text");
-        } catch (Json.InvalidJsonException e) {
-            return HIDDEN;
-        }
+        return json.withTexts(this::apply).toString();
     }
 
     /** Ends a text where it begins to quote a foreign exception, which may repeat its input. */
