@@ -51,7 +51,6 @@ nav:
       - Mirrors: mirrors.md
       - From Redpanda: redpanda.md
       - Upgrade: upgrade.md
-      - Older releases: older-releases.md
   - Run a cluster:
       - Set up a secured cluster: secured-cluster.md
       - Set up and resize: cluster.md
