@@ -21,28 +21,42 @@
     <module>wire/codegen</module>
     <module>controller/codegen</module>
     <module>wire</module>
-    <module>broker/text</module>
+    <module>broker/core/text</module>
     <module>storage</module>
-    <module>extensions/s3</module>
-    <module>extensions/schemas</module>
-    <module>extensions/schema-formats</module>
     <module>controller</module>
-    <module>extensions/plugin-bridge</module>
-    <module>package/demo</module>
-    <module>broker/tools</module>
     <module>broker/parent</module>
-    <module>broker/network</module>
-    <module>broker/replicas</module>
-    <module>broker/coordinators</module>
-    <module>broker/server</module>
-    <module>broker/transfer</module>
-    <module>broker/admin</module>
-    <module>broker/console</module>
-    <module>broker/library</module>
-    <module>broker/embedded</module>
-    <module>broker/program</module>
-    <module>broker/simulation</module>
-    <module>broker/architecture</module>
+    <module>broker/core/meter</module>
+    <module>broker/core/shard</module>
+    <module>broker/core/refusal</module>
+    <module>broker/core/net</module>
+    <module>broker/core/security</module>
+    <module>broker/core/peer</module>
+    <module>broker/core/data</module>
+    <module>broker/core/control</module>
+    <module>broker/core/coordinator</module>
+    <module>broker/core/api</module>
+    <module>broker/core/config</module>
+    <module>broker/core/part</module>
+    <module>broker/features/plugins/bridge</module>
+    <module>broker/features/plugins</module>
+    <module>broker/features/schemas/registry</module>
+    <module>broker/features/schemas</module>
+    <module>broker/features/tier</module>
+    <module>broker/features/status</module>
+    <module>broker/features/mirror</module>
+    <module>broker/features/provision</module>
+    <module>broker/features/metrics</module>
+    <module>broker/features/console</module>
+    <module>extensions/s3</module>
+    <module>extensions/schema-formats</module>
+    <module>broker/node</module>
+    <module>broker/embed</module>
+    <module>broker/embed/jar</module>
+    <module>broker/cli/demo</module>
+    <module>broker/cli/tools</module>
+    <module>broker/cli</module>
+    <module>compat-tests/simulation</module>
+    <module>compat-tests/architecture</module>
     <module>broker</module>
     <module>junit/ottla-junit</module>
     <module>junit/ottla-junit-spring</module>
@@ -218,7 +232,7 @@
       </dependency>
       <dependency>
         <groupId>io.ottla</groupId>
-        <artifactId>ottla-broker-library</artifactId>
+        <artifactId>ottla-broker-embed</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

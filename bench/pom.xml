@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-broker-library</artifactId>
+      <artifactId>ottla-broker-embed</artifactId>
     </dependency>
     <dependency>
       <groupId>at.yawk.lz4</groupId>

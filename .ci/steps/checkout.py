@@ -32,3 +32,13 @@ class Checkout:
         except subprocess.CalledProcessError:
             return self.files(*paths)
         return {*changed, *self.git("ls-files", "--others", "--exclude-standard", "--", *paths)}
+
+    def edited_since(self, commit: str, *paths: str) -> set[str]:
+        """Like changed_since, but without Java files that have only moved, or have only other imports."""
+        ignored = ("-I^import ", "-I^package ", "-I^$")
+        try:
+            rows = self.git("diff", "--find-renames", "-l0", "--no-prefix", "-U0", *ignored, commit, "--", *paths)
+        except subprocess.CalledProcessError:
+            return self.files(*paths)
+        edited = {row.removeprefix("+++ ") for row in rows if row.startswith("+++ ")}
+        return {*edited, *self.git("ls-files", "--others", "--exclude-standard", "--", *paths)}

@@ -1,6 +1,6 @@
 """Checks Java files of a built checkout with the formatter, Checkstyle and Error Prone. Each warning fails.
 
-    lint_java.py [COMMIT]      only the files that differ from this commit
+    lint_java.py [COMMIT]      only the files with code that this commit lacks
 """
 
 import os
@@ -74,7 +74,7 @@ def passes_error_prone(files: list[str], jdk: str) -> bool:
 
 def main(commit: str = "") -> int:
     suite = Suite(CHECKOUT)
-    chosen = suite.changed_since(commit, "*.java") if commit else suite.files("*.java")
+    chosen = suite.edited_since(commit, "*.java") if commit else suite.files("*.java")
     files = sorted(file for file in chosen if (CHECKOUT / file).exists())
     print(f"checking {len(files)} Java files", flush=True)
     jdk = newest_jdk()

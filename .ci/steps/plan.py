@@ -67,7 +67,7 @@ GROUPS = [
     Group("distribution", "compat.distribution.* compat.demo.*"),
     Group("clients", "ottla.compat.*"),
     Group("simulated-nodes", "node.simulation.*", places=BACKGROUND),
-    Group("console", "observe.console.* node.Console"),
+    Group("console", "broker.console.* node.Console"),
     Group("broker", "ottla.broker.*"),
     Group("others", "*"),
 ]
@@ -86,10 +86,10 @@ PATHS_OF_PARTS = {
         package/bill.jq package/readme package/test package/try*""",
     "parts/users-projects": """junit/ottla-junit/* junit/ottla-junit-spring/*
         junit/projects/oldest-versions/* junit/projects/spring-boot-3/* junit/projects/src/*""",
-    "parts/console": "broker/console/src/main/resources/* compat-tests/console/*",
+    "parts/console": "broker/features/console/src/main/resources/* compat-tests/console/*",
     "parts/chart": "package/chart/* compat-tests/chart/*",
     "parts/monitoring": "package/monitoring/* compat-tests/monitoring/*",
-    "parts/demo": "package/demo/* */compat/demo/*",
+    "parts/demo": "broker/cli/demo/* */compat/demo/*",
     "parts/junit": "junit/ottla-junit/* junit/ottla-junit-spring/*",
 }
 

@@ -16,7 +16,7 @@ from step import BACKGROUND_STEPS, PLACES, Step
 SHOWN_LINES = 30
 # The first line of a failure, from Maven, ChosenTests.java, javac or Python.
 FAILURE = re.compile(r"\[ERROR]|== failed |(FAIL|ERROR): |.*: (error|warning): ")
-COPIED_BY_BUILD = ("*/src/*/resources/*", "bin/*", "broker/tools/classes", "package/image/*", "package/monitoring/*")
+COPIED_BY_BUILD = ("*/src/*/resources/*", "bin/*", "broker/cli/tools/classes", "package/image/*", "package/monitoring/*")
 
 
 class Run:

@@ -79,6 +79,14 @@
   </dependencies>
 
   <build>
+    <testResources>
+      <testResource>
+        <directory>src/test/resources</directory>
+      </testResource>
+      <testResource>
+        <directory>${maven.multiModuleProjectDirectory}/broker/parent/src/test/resources</directory>
+      </testResource>
+    </testResources>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -102,6 +110,9 @@
               <configuration>
                 <!-- Maven resolves this jar even in a build without tests, such as that of bin/ottla. -->
                 <skip>false</skip>
+                <excludes>
+                  <exclude>logback-test.xml</exclude>
+                </excludes>
                 <archive>
                   <manifestEntries>
                     <Automatic-Module-Name>${module.name}.tests</Automatic-Module-Name>

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import js from '@eslint/js'
 import globals from 'globals'
 
-const PAGES = 'broker/console/src/main/resources/io/ottla/broker/observe/console'
+const PAGES = 'broker/features/console/src/main/resources/io/ottla/broker/console'
 const scripts = readdirSync(PAGES).filter(name => name.endsWith('.js')).map(name => `${PAGES}/${name}`)
 
 /** The console's scripts share one scope, so each sees the top-level names of the others. */

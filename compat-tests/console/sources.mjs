@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { runInContext } from 'node:vm'
 
-const FOLDER = new URL('../../broker/console/src/main/resources/io/ottla/broker/observe/console/', import.meta.url)
+const FOLDER = new URL('../../broker/features/console/src/main/resources/io/ottla/broker/console/', import.meta.url)
 const read = name => readFileSync(new URL(name, FOLDER), 'utf8')
 
 export const ADDRESS = 'http://localhost:9405/'

@@ -27,7 +27,7 @@
     <!-- The classes of ottla-broker before its jar is made, for IDEs and "mvn compile". -->
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-broker-library</artifactId>
+      <artifactId>ottla-broker-embed</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** The routes and the commands that the product has: from the console's sources, the launcher's table, and the helps. */
 final class Offer {
-    private static final String CONSOLE = "broker/console/src/main/java/io/ottla/broker/observe/console/";
+    private static final String CONSOLE = "broker/features/console/src/main/java/io/ottla/broker/console/";
     private static final String SWITCHED = "\"([^\"]+)\"(?=(?:, \"[^\"]+\")* ->)";
     private static final String PATH = "= \"(/[^\"]+)\"";
     private static final String LISTED_STEP = "(?m)^ {2,4}([a-z][a-z-]+) {2,}[A-Z]";

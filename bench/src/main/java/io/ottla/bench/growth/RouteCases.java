@@ -1,6 +1,6 @@
 package io.ottla.bench.growth;
 
-import io.ottla.storage.json.JsonObject;
+import io.ottla.broker.text.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;

@@ -2,8 +2,8 @@ package io.ottla.bench.growth;
 
 import io.ottla.bench.greedy.Frame;
 import io.ottla.bench.greedy.RawClient;
+import io.ottla.broker.text.json.JsonObject;
 import io.ottla.compat.process.Target;
-import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;

@@ -23,8 +23,8 @@ class ModuleNamesTest {
     private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
 
     /** The modules that publish no jar. Each other module of the root POM counts as published, so a new one does too. */
-    private static final Pattern UNPUBLISHED = Pattern.compile("pom-style.xml|bench|compat-tests(?!/testkit).*"
-            + "|broker(/parent|/simulation|/architecture)?|junit/(examples|projects)/.*");
+    private static final Pattern UNPUBLISHED = Pattern.compile(
+            "pom-style.xml|bench|compat-tests(?!/testkit).*" + "|broker(/parent)?|junit/(examples|projects)/.*");
 
     private static final List<Jar> JARS = new ArrayList<>();
 
@@ -44,7 +44,7 @@ class ModuleNamesTest {
                 .map(module -> module.group(1))
                 .filter(module -> !UNPUBLISHED.matcher(module).matches())
                 .toList();
-        assertThat(modules).contains("broker/embedded", "junit/ottla-junit");
+        assertThat(modules).contains("broker/embed/jar", "junit/ottla-junit");
         for (String module : modules) {
             addJars(PROJECT.resolve(module).resolve("target"));
         }

@@ -56,7 +56,7 @@ class ReleasedApiTest {
                     called.add(project.loadClass(name));
                 }
             }
-            new PublicApi(called, Set.of("io.ottla.broker.testing", "io.ottla.broker.metrics"))
+            new PublicApi(called, Set.of("io.ottla.broker.testing", "io.ottla.broker.meter"))
                     .write(Path.of(arguments[0]));
         }
     }

@@ -10,7 +10,7 @@ import java.util.Properties;
 
 /** The built jars that a project gets from Maven. */
 final class ShippedJars {
-    static final Path BROKER = Checkout.root().resolve("broker/embedded/target/ottla-broker.jar");
+    static final Path BROKER = Checkout.root().resolve("broker/embed/jar/target/ottla-broker.jar");
     static final Path SCHEMA_FORMATS = of("extensions/schema-formats");
     static final Path JUNIT = of("junit/ottla-junit");
     static final Path JUNIT_SPRING = of("junit/ottla-junit-spring");

@@ -198,7 +198,7 @@ class CostlyRoutesTest {
             }
         }
         try (var classes = new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-            Object routes = classes.loadClass("io.ottla.schemas.rest.RestApi")
+            Object routes = classes.loadClass("io.ottla.registry.rest.RestApi")
                     .getMethod("routeNames")
                     .invoke(null);
             return ((List<?>) routes).stream().map(String::valueOf).toList();

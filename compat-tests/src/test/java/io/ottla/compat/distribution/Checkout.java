@@ -29,16 +29,16 @@ import javax.tools.ToolProvider;
 record Checkout(Path root) {
     static final Duration AT_MOST = Duration.ofMinutes(2);
 
-    private static final String FOLDERS = "bin jdk/bin wire storage controller broker/text broker/tools package/demo"
-            + " package/image"
-            + " extensions/schemas extensions/schema-formats extensions/s3 extensions/plugin-bridge";
+    private static final String FOLDERS = "bin jdk/bin wire storage controller package/image"
+            + " broker/parent broker/core/text broker/features/schemas/registry broker/node broker/embed"
+            + " broker/cli/src broker/cli/tools broker/cli/demo extensions/schema-formats extensions/s3";
 
     private static final String MAVEN = """
         #!/bin/sh
         while [ "$1" != -pl ]; do shift; done
         case $2 in
           broker) parts='lib s3 schemas demo tools' ;;
-          broker/program) parts=lib ;;
+          broker/cli) parts=lib ;;
           extensions/schema-formats) parts=schemas ;;
           *) parts=${2##*/} ;;
         esac
@@ -70,8 +70,9 @@ record Checkout(Path root) {
             Files.createDirectories(root.resolve(folder));
         }
         Files.createFile(root.resolve("pom.xml"));
+        Files.createFile(root.resolve("broker/cli/pom.xml"));
         Files.createFile(root.resolve("builds"));
-        Files.copy(Installation.ottlaHome().resolve("tools/classes"), root.resolve("broker/tools/classes"));
+        Files.copy(Installation.ottlaHome().resolve("tools/classes"), root.resolve("broker/cli/tools/classes"));
         Files.writeString(root.resolve("jdk/release"), "JAVA_VERSION=\"25\"\n");
         Files.writeString(root.resolve("jdk/bin/java"), JAVA).toFile().setExecutable(true);
         Files.writeString(root.resolve("jdk/bin/mvn"), MAVEN).toFile().setExecutable(true);

@@ -106,12 +106,12 @@ class FirstUseTest {
     @Test
     void aChangeOutdatesOnlyItsPartAndTheWhole() throws IOException {
         checkout.run("prepare");
-        checkout.touch("broker/server/src/test/A.java");
-        checkout.touch("broker/tools/classes");
+        checkout.touch("broker/core/api/src/test/A.java");
+        checkout.touch("broker/cli/tools/classes");
 
-        assertThat(checkout.run("topics").errors()).contains("broker/tools/classes has changed");
+        assertThat(checkout.run("topics").errors()).contains("broker/cli/tools/classes has changed");
         checkout.run("start");
-        checkout.touch("broker/server/src/main/A.java");
+        checkout.touch("broker/core/api/src/main/A.java");
         assertThat(checkout.run("start").errors()).contains("main/A.java has changed");
         checkout.run("topics");
         checkout.run("prepare");

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * tells how the folder was made.
  */
 class FirstReleaseTest {
-    private static final String STORED = "broker/library/src/test/resources/datafolder/format-1.zip";
+    private static final String STORED = "broker/embed/src/test/resources/datafolder/format-1.zip";
     private static final TopicPartition EVENTS = new TopicPartition("events", 0);
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final long FIRST_RECORD_MS = 1_760_000_000_000L;

@@ -1,11 +1,11 @@
 package io.ottla.controller.driver;
 
+import io.ottla.broker.text.json.Json;
 import io.ottla.controller.raft.ElectionState;
 import io.ottla.controller.raft.ReplicaKey;
 import io.ottla.controller.raft.VoterSet;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.json.Json;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package io.ottla.storage.dirs;
 
+import io.ottla.broker.text.json.Json;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.journal.JournalFolder;
-import io.ottla.storage.json.Json;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.ottla.storage.remote;
 
+import io.ottla.broker.text.json.Json;
+import io.ottla.broker.text.json.JsonFields;
+import io.ottla.broker.text.json.JsonObject;
 import io.ottla.storage.epoch.EpochEntry;
-import io.ottla.storage.json.Json;
-import io.ottla.storage.json.JsonFields;
-import io.ottla.storage.json.JsonObject;
 import io.ottla.storage.retention.Arrivals;
 import io.ottla.wire.io.Uuid;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.ottla.storage.remote;
 
-import io.ottla.storage.json.JsonFields;
-import io.ottla.storage.json.JsonObject;
+import io.ottla.broker.text.json.JsonFields;
+import io.ottla.broker.text.json.JsonObject;
 import io.ottla.wire.io.Uuid;
 
 /**

@@ -1,7 +1,7 @@
 package io.ottla.storage.remote;
 
-import io.ottla.storage.json.Json;
-import io.ottla.storage.json.JsonFields;
+import io.ottla.broker.text.json.Json;
+import io.ottla.broker.text.json.JsonFields;
 import io.ottla.storage.object.ReadRoom;
 import io.ottla.storage.object.TooLargeException;
 import java.io.IOException;

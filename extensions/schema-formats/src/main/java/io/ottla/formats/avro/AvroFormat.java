@@ -1,11 +1,11 @@
 package io.ottla.formats.avro;
 
-import io.ottla.schemas.format.Footprint;
-import io.ottla.schemas.format.Format;
-import io.ottla.schemas.format.InvalidSchemaException;
-import io.ottla.schemas.format.Outline;
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.Source;
+import io.ottla.registry.format.Footprint;
+import io.ottla.registry.format.Format;
+import io.ottla.registry.format.InvalidSchemaException;
+import io.ottla.registry.format.Outline;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.format.Source;
 import java.util.regex.Pattern;
 
 /**

@@ -1,6 +1,6 @@
 package io.ottla.formats.avro;
 
-import io.ottla.schemas.format.UndecodableException;
+import io.ottla.registry.format.UndecodableException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.CharBuffer;

@@ -1,9 +1,9 @@
 package io.ottla.formats.avro;
 
 import io.ottla.formats.encode.Given;
-import io.ottla.schemas.format.JsonForm;
-import io.ottla.schemas.format.UnencodableException;
-import io.ottla.schemas.format.Written;
+import io.ottla.registry.format.JsonForm;
+import io.ottla.registry.format.UnencodableException;
+import io.ottla.registry.format.Written;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;

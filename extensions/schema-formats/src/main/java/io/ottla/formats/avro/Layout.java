@@ -1,7 +1,7 @@
 package io.ottla.formats.avro;
 
-import io.ottla.schemas.format.Limits;
-import io.ottla.schemas.format.TooLargeException;
+import io.ottla.registry.format.Limits;
+import io.ottla.registry.format.TooLargeException;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.ottla.formats.avro;
 
 import io.ottla.formats.encode.Given;
 import io.ottla.formats.encode.Whole;
-import io.ottla.schemas.format.UnencodableException;
+import io.ottla.registry.format.UnencodableException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;

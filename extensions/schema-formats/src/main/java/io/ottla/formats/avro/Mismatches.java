@@ -1,7 +1,7 @@
 package io.ottla.formats.avro;
 
-import io.ottla.schemas.format.Direction;
-import io.ottla.schemas.format.Incompatibility;
+import io.ottla.registry.format.Direction;
+import io.ottla.registry.format.Incompatibility;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.avro.Schema;

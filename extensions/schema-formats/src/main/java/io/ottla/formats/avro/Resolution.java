@@ -1,9 +1,9 @@
 package io.ottla.formats.avro;
 
-import io.ottla.schemas.format.Effort;
-import io.ottla.schemas.format.Incompatibility;
-import io.ottla.schemas.format.Limits;
-import io.ottla.schemas.format.TooLargeException;
+import io.ottla.registry.format.Effort;
+import io.ottla.registry.format.Incompatibility;
+import io.ottla.registry.format.Limits;
+import io.ottla.registry.format.TooLargeException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;

@@ -1,8 +1,8 @@
 package io.ottla.formats.avro;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.schemas.format.InvalidSchemaException;
-import io.ottla.schemas.format.Outline;
+import io.ottla.registry.format.InvalidSchemaException;
+import io.ottla.registry.format.Outline;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,11 +2,11 @@ package io.ottla.formats.avro;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
-import io.ottla.schemas.format.Footprint;
-import io.ottla.schemas.format.Format.Strictness;
-import io.ottla.schemas.format.InvalidSchemaException;
-import io.ottla.schemas.format.Limits;
-import io.ottla.schemas.format.TooLargeException;
+import io.ottla.registry.format.Footprint;
+import io.ottla.registry.format.Format.Strictness;
+import io.ottla.registry.format.InvalidSchemaException;
+import io.ottla.registry.format.Limits;
+import io.ottla.registry.format.TooLargeException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.ottla.formats.avro;
 
-import io.ottla.schemas.format.Limits;
-import io.ottla.schemas.format.UndecodableException;
+import io.ottla.registry.format.Limits;
+import io.ottla.registry.format.UndecodableException;
 import org.apache.avro.Schema;
 
 /** Checks that one payload is a value of a schema, and builds no object for it. */

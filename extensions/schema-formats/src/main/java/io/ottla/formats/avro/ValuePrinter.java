@@ -2,8 +2,8 @@ package io.ottla.formats.avro;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.ottla.schemas.format.Limits;
-import io.ottla.schemas.format.UndecodableException;
+import io.ottla.registry.format.Limits;
+import io.ottla.registry.format.UndecodableException;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;

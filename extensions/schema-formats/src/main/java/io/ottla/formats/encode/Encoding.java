@@ -1,8 +1,8 @@
 package io.ottla.formats.encode;
 
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.UndecodableException;
-import io.ottla.schemas.format.UnencodableException;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.format.UndecodableException;
+import io.ottla.registry.format.UnencodableException;
 import java.nio.ByteBuffer;
 
 /** The last step of each encoder. */

@@ -2,7 +2,7 @@ package io.ottla.formats.encode;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.text.Printing;
-import io.ottla.schemas.format.TooLargeException;
+import io.ottla.registry.format.TooLargeException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;

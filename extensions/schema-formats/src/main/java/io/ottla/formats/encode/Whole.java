@@ -1,6 +1,6 @@
 package io.ottla.formats.encode;
 
-import io.ottla.schemas.format.UnencodableException;
+import io.ottla.registry.format.UnencodableException;
 import java.math.BigDecimal;
 
 /** The types of whole numbers. */

@@ -1,13 +1,13 @@
 package io.ottla.formats.protobuf;
 
 import io.ottla.formats.protobuf.link.Serialized;
-import io.ottla.schemas.format.Footprint;
-import io.ottla.schemas.format.Format;
-import io.ottla.schemas.format.Format.Strictness;
-import io.ottla.schemas.format.InvalidSchemaException;
-import io.ottla.schemas.format.Outline;
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.Source;
+import io.ottla.registry.format.Footprint;
+import io.ottla.registry.format.Format;
+import io.ottla.registry.format.Format.Strictness;
+import io.ottla.registry.format.InvalidSchemaException;
+import io.ottla.registry.format.Outline;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.format.Source;
 import java.util.Optional;
 
 /** Reads a schema from the text of a .proto file, or from its descriptor in Base64. */

@@ -1,10 +1,10 @@
 package io.ottla.formats.avro;
 
-import io.ottla.schemas.format.Footprint;
-import io.ottla.schemas.format.Format;
-import io.ottla.schemas.format.InvalidSchemaException;
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.Source;
+import io.ottla.registry.format.Footprint;
+import io.ottla.registry.format.Format;
+import io.ottla.registry.format.InvalidSchemaException;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.format.Source;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;

@@ -9,8 +9,8 @@ import static io.ottla.formats.avro.Avros.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.UndecodableException;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.format.UndecodableException;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

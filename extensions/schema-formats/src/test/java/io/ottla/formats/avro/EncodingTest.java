@@ -9,8 +9,8 @@ import static io.ottla.formats.avro.Avros.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.UnencodableException;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.format.UnencodableException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

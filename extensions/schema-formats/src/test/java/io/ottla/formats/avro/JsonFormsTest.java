@@ -7,9 +7,9 @@ import static io.ottla.formats.avro.Avros.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.schemas.format.JsonForm;
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.Written;
+import io.ottla.registry.format.JsonForm;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.format.Written;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,12 +3,12 @@ package io.ottla.formats.avro;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.ottla.schemas.format.Direction;
-import io.ottla.schemas.format.Effort;
-import io.ottla.schemas.format.InvalidSchemaException;
-import io.ottla.schemas.format.JsonForm;
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.UndecodableException;
+import io.ottla.registry.format.Direction;
+import io.ottla.registry.format.Effort;
+import io.ottla.registry.format.InvalidSchemaException;
+import io.ottla.registry.format.JsonForm;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.format.UndecodableException;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.io.ByteArrayOutputStream;

@@ -2,10 +2,10 @@ package io.ottla.formats.avro;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.schemas.format.Direction;
-import io.ottla.schemas.format.Effort;
-import io.ottla.schemas.format.Incompatibility;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.Direction;
+import io.ottla.registry.format.Effort;
+import io.ottla.registry.format.Incompatibility;
+import io.ottla.registry.format.InvalidSchemaException;
 import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;

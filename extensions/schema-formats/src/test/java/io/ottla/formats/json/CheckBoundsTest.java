@@ -6,7 +6,7 @@ import static io.ottla.formats.json.Schemas.list;
 import static io.ottla.formats.json.Schemas.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.registry.format.ParsedSchema;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;

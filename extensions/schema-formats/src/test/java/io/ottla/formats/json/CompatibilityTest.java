@@ -4,9 +4,9 @@ import static io.ottla.formats.json.Schemas.parse;
 import static io.ottla.formats.json.Schemas.problems;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.schemas.format.Direction;
-import io.ottla.schemas.format.Effort;
-import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.registry.format.Direction;
+import io.ottla.registry.format.Effort;
+import io.ottla.registry.format.ParsedSchema;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,7 +3,7 @@ package io.ottla.formats.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.schemas.format.UnencodableException;
+import io.ottla.registry.format.UnencodableException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import static io.ottla.formats.json.Schemas.parse;
 import static io.ottla.formats.json.Schemas.problems;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.schemas.format.Incompatibility;
+import io.ottla.registry.format.Incompatibility;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

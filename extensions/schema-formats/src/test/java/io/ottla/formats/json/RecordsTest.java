@@ -7,9 +7,9 @@ import static io.ottla.formats.json.Schemas.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.schemas.format.Limits;
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.UndecodableException;
+import io.ottla.registry.format.Limits;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.format.UndecodableException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;

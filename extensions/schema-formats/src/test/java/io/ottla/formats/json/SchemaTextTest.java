@@ -9,10 +9,10 @@ import static io.ottla.formats.json.Schemas.parseStored;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.schemas.format.InvalidSchemaException;
-import io.ottla.schemas.format.Limits;
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.TooLargeException;
+import io.ottla.registry.format.InvalidSchemaException;
+import io.ottla.registry.format.Limits;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.format.TooLargeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

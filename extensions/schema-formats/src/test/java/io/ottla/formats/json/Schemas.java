@@ -1,14 +1,14 @@
 package io.ottla.formats.json;
 
-import io.ottla.schemas.format.Direction;
-import io.ottla.schemas.format.Effort;
-import io.ottla.schemas.format.Footprint;
-import io.ottla.schemas.format.Format.Strictness;
-import io.ottla.schemas.format.Incompatibility;
-import io.ottla.schemas.format.InvalidSchemaException;
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.Source;
-import io.ottla.schemas.format.UndecodableException;
+import io.ottla.registry.format.Direction;
+import io.ottla.registry.format.Effort;
+import io.ottla.registry.format.Footprint;
+import io.ottla.registry.format.Format.Strictness;
+import io.ottla.registry.format.Incompatibility;
+import io.ottla.registry.format.InvalidSchemaException;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.format.Source;
+import io.ottla.registry.format.UndecodableException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

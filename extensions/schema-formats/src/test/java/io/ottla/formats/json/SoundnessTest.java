@@ -6,7 +6,7 @@ import static io.ottla.formats.json.Schemas.problems;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.registry.format.ParsedSchema;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.List;

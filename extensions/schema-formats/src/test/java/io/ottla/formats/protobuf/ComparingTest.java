@@ -5,11 +5,11 @@ import static io.ottla.formats.protobuf.Protos.parse;
 import static io.ottla.formats.protobuf.Protos.withSyntax;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.schemas.format.Direction;
-import io.ottla.schemas.format.Effort;
-import io.ottla.schemas.format.Incompatibility;
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.Source;
+import io.ottla.registry.format.Direction;
+import io.ottla.registry.format.Effort;
+import io.ottla.registry.format.Incompatibility;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.format.Source;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

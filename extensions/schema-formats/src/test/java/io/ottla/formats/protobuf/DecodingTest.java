@@ -6,8 +6,8 @@ import static io.ottla.formats.protobuf.Protos.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.schemas.format.InvalidSchemaException;
-import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.registry.format.InvalidSchemaException;
+import io.ottla.registry.format.ParsedSchema;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.stream.Collectors;

@@ -5,9 +5,9 @@ import static io.ottla.formats.protobuf.Protos.hex;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.UnencodableException;
-import io.ottla.schemas.payload.Encoder;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.format.UnencodableException;
+import io.ottla.registry.payload.Encoder;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,8 +5,8 @@ import static io.ottla.formats.protobuf.Protos.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.Source;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.format.Source;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.DescriptorProtos.FieldOptions;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.Source;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.format.Source;
 import java.util.Base64;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,11 +2,11 @@ package io.ottla.formats.protobuf;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.ottla.schemas.format.Footprint;
-import io.ottla.schemas.format.Format.Strictness;
-import io.ottla.schemas.format.InvalidSchemaException;
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.Source;
+import io.ottla.registry.format.Footprint;
+import io.ottla.registry.format.Format.Strictness;
+import io.ottla.registry.format.InvalidSchemaException;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.format.Source;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

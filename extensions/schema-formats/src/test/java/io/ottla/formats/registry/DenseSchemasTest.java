@@ -3,12 +3,12 @@ package io.ottla.formats.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.schemas.format.Direction;
-import io.ottla.schemas.format.Effort;
-import io.ottla.schemas.format.InvalidSchemaException;
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.image.Reference;
-import io.ottla.schemas.payload.PayloadCheck;
+import io.ottla.registry.format.Direction;
+import io.ottla.registry.format.Effort;
+import io.ottla.registry.format.InvalidSchemaException;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.image.Reference;
+import io.ottla.registry.payload.PayloadCheck;
 import io.ottla.testkit.Guarantee;
 import java.nio.ByteBuffer;
 import java.util.Base64;

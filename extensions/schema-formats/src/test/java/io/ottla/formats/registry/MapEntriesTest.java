@@ -3,9 +3,9 @@ package io.ottla.formats.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.schemas.format.JsonForm;
-import io.ottla.schemas.format.ParsedSchema;
-import io.ottla.schemas.format.UndecodableException;
+import io.ottla.registry.format.JsonForm;
+import io.ottla.registry.format.ParsedSchema;
+import io.ottla.registry.format.UndecodableException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.formats.avro.AvroFormat;
 import io.ottla.formats.json.JsonFormat;
 import io.ottla.formats.protobuf.ProtobufFormat;
-import io.ottla.schemas.format.Outline;
+import io.ottla.registry.format.Outline;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

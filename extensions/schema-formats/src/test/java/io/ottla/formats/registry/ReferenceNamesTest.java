@@ -2,7 +2,7 @@ package io.ottla.formats.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.schemas.image.Reference;
+import io.ottla.registry.image.Reference;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

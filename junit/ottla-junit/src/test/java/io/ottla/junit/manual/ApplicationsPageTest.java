@@ -3,7 +3,7 @@ package io.ottla.junit.manual;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.placement.Partitioner;
+import io.ottla.broker.text.placement.Partitioner;
 import io.ottla.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package io.ottla.junit.manual;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.text.placement.Partitioner;
 import io.ottla.junit.BootstrapServers;
 import io.ottla.junit.OttlaTest;
-import io.ottla.placement.Partitioner;
 import java.util.HashSet;
 import java.util.Set;
 import org.apache.kafka.clients.producer.KafkaProducer;

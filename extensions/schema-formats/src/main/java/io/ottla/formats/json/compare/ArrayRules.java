@@ -4,7 +4,7 @@ import io.ottla.formats.json.model.Measure;
 import io.ottla.formats.json.model.Measure.End;
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.model.Rule;
-import io.ottla.schemas.format.Incompatibility;
+import io.ottla.registry.format.Incompatibility;
 import java.util.List;
 
 /** Proves the reader's rules about arrays. */

@@ -3,7 +3,7 @@ package io.ottla.formats.json.compare;
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.model.Rule;
 import io.ottla.formats.json.text.Printing;
-import io.ottla.schemas.format.Incompatibility;
+import io.ottla.registry.format.Incompatibility;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

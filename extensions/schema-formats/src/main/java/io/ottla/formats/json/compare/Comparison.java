@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.check.Validator;
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.pattern.TooCostlyException;
-import io.ottla.schemas.format.Direction;
-import io.ottla.schemas.format.Effort;
-import io.ottla.schemas.format.Incompatibility;
-import io.ottla.schemas.format.TooLargeException;
+import io.ottla.registry.format.Direction;
+import io.ottla.registry.format.Effort;
+import io.ottla.registry.format.Incompatibility;
+import io.ottla.registry.format.TooLargeException;
 import java.util.List;
 
 /** One comparison of two schemas, with the memory that its parts share. Owned by the request's thread. */

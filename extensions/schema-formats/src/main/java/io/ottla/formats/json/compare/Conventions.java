@@ -3,7 +3,7 @@ package io.ottla.formats.json.compare;
 import io.ottla.formats.json.model.Kind;
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.model.Rule;
-import io.ottla.schemas.format.Incompatibility;
+import io.ottla.registry.format.Incompatibility;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

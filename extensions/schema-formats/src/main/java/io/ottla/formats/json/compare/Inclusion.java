@@ -7,7 +7,7 @@ import io.ottla.formats.json.model.Kind;
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.model.Rule;
 import io.ottla.formats.json.text.Printing;
-import io.ottla.schemas.format.Incompatibility;
+import io.ottla.registry.format.Incompatibility;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;

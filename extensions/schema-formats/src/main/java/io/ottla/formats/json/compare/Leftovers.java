@@ -4,7 +4,7 @@ import io.ottla.formats.json.model.Kind;
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.model.Rule;
 import io.ottla.formats.json.pattern.Regex;
-import io.ottla.schemas.format.Effort;
+import io.ottla.registry.format.Effort;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

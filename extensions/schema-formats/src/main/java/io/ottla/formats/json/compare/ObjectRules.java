@@ -5,7 +5,7 @@ import io.ottla.formats.json.model.Kind;
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.model.Rule;
 import io.ottla.formats.json.pattern.Regex;
-import io.ottla.schemas.format.Incompatibility;
+import io.ottla.registry.format.Incompatibility;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.ottla.formats.json.compare;
 
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.pattern.TooCostlyException;
-import io.ottla.schemas.format.Effort;
-import io.ottla.schemas.format.Incompatibility;
+import io.ottla.registry.format.Effort;
+import io.ottla.registry.format.Incompatibility;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -6,7 +6,7 @@ import io.ottla.formats.json.model.Measure.End;
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.model.Rule;
 import io.ottla.formats.json.model.Rule.Bound;
-import io.ottla.schemas.format.Effort;
+import io.ottla.registry.format.Effort;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.ottla.formats.json.compare;
 
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.model.Rule;
-import io.ottla.schemas.format.Effort;
+import io.ottla.registry.format.Effort;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.ottla.formats.json.link;
 
-import io.ottla.schemas.format.TooLargeException;
+import io.ottla.registry.format.TooLargeException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;

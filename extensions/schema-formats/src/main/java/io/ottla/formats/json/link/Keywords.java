@@ -5,7 +5,7 @@ import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.model.Rule;
 import io.ottla.formats.json.pattern.Regex;
 import io.ottla.formats.json.text.Printing;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.ottla.formats.json.link;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.text.BadJsonException;
 import io.ottla.formats.json.text.JsonText;
-import io.ottla.schemas.format.Footprint;
+import io.ottla.registry.format.Footprint;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.ottla.formats.json.link;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.schemas.format.Footprint;
-import io.ottla.schemas.format.Outline;
+import io.ottla.registry.format.Footprint;
+import io.ottla.registry.format.Outline;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;

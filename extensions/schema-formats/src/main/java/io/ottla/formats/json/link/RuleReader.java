@@ -8,7 +8,7 @@ import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.model.Rule;
 import io.ottla.formats.json.pattern.Regex;
 import io.ottla.formats.json.text.Printing;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

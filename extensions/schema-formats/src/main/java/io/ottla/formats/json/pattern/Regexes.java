@@ -1,6 +1,6 @@
 package io.ottla.formats.json.pattern;
 
-import io.ottla.schemas.format.Footprint;
+import io.ottla.registry.format.Footprint;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.ottla.formats.json.pattern;
 
 import static io.ottla.formats.json.pattern.BacktrackingEngine.TICK;
 
-import io.ottla.schemas.format.Limits;
+import io.ottla.registry.format.Limits;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -7,8 +7,8 @@ import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.ottla.formats.protobuf.model.Fields;
 import io.ottla.formats.protobuf.model.Maps;
 import io.ottla.formats.protobuf.model.Names;
-import io.ottla.schemas.format.Direction;
-import io.ottla.schemas.format.Incompatibility;
+import io.ottla.registry.format.Direction;
+import io.ottla.registry.format.Incompatibility;
 import java.util.ArrayList;
 import java.util.List;
 

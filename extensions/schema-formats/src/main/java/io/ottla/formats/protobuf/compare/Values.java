@@ -7,7 +7,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.ottla.formats.protobuf.model.Fields;
 import io.ottla.formats.protobuf.model.Literals;
 import io.ottla.formats.protobuf.model.Maps;
-import io.ottla.schemas.format.Effort;
+import io.ottla.registry.format.Effort;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

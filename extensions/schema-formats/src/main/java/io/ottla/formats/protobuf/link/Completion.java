@@ -30,7 +30,7 @@ import com.google.protobuf.Message;
 import io.ottla.formats.protobuf.model.Budget;
 import io.ottla.formats.protobuf.model.Fields;
 import io.ottla.formats.protobuf.model.Names;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 import java.util.List;
 
 /** Copies a linked file as protoc describes it: with the full names of types, and with its options as bytes. */

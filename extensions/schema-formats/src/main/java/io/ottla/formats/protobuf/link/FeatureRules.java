@@ -11,7 +11,7 @@ import io.ottla.formats.protobuf.model.Fields;
 import io.ottla.formats.protobuf.model.Maps;
 import io.ottla.formats.protobuf.model.Syntax;
 import io.ottla.formats.protobuf.syntax.Draft;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 import java.util.Map;
 
 /** Refuses the features of an edition where they have no meaning. The style of names and the visibility of types are not enforced. */

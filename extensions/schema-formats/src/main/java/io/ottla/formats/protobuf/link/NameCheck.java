@@ -11,7 +11,7 @@ import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
 import io.ottla.formats.protobuf.model.Budget;
 import io.ottla.formats.protobuf.model.Literals;
 import io.ottla.formats.protobuf.model.Names;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 import java.util.List;
 
 /** Checks the names of a file before protobuf-java sees them, and charges the budget for their full names. */

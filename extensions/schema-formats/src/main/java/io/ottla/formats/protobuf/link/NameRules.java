@@ -12,7 +12,7 @@ import io.ottla.formats.protobuf.model.Names;
 import io.ottla.formats.protobuf.model.Symbols;
 import io.ottla.formats.protobuf.model.Syntax;
 import io.ottla.formats.protobuf.syntax.Draft;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

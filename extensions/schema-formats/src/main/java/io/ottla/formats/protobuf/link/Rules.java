@@ -13,7 +13,7 @@ import io.ottla.formats.protobuf.model.Fields;
 import io.ottla.formats.protobuf.model.Syntax;
 import io.ottla.formats.protobuf.syntax.Draft;
 import io.ottla.formats.protobuf.syntax.Range;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

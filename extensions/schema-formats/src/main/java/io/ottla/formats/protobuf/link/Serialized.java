@@ -6,10 +6,10 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import io.ottla.formats.protobuf.model.Budget;
 import io.ottla.formats.protobuf.model.Names;
 import io.ottla.formats.protobuf.model.Syntax;
-import io.ottla.schemas.format.Footprint;
-import io.ottla.schemas.format.InvalidSchemaException;
-import io.ottla.schemas.format.Limits;
-import io.ottla.schemas.format.TooLargeException;
+import io.ottla.registry.format.Footprint;
+import io.ottla.registry.format.InvalidSchemaException;
+import io.ottla.registry.format.Limits;
+import io.ottla.registry.format.TooLargeException;
 import java.io.IOException;
 import java.util.Base64;
 

@@ -1,8 +1,8 @@
 package io.ottla.formats.protobuf.model;
 
-import io.ottla.schemas.format.Footprint;
-import io.ottla.schemas.format.Limits;
-import io.ottla.schemas.format.TooLargeException;
+import io.ottla.registry.format.Footprint;
+import io.ottla.registry.format.Limits;
+import io.ottla.registry.format.TooLargeException;
 
 /**
  * Bounds the work and counts the heap of one parse. A short text can stand for long full names, and each use of a name

@@ -2,7 +2,7 @@ package io.ottla.formats.protobuf.payload;
 
 import com.google.protobuf.WireFormat;
 import io.ottla.formats.protobuf.model.Names;
-import io.ottla.schemas.format.UndecodableException;
+import io.ottla.registry.format.UndecodableException;
 import java.util.BitSet;
 
 /**

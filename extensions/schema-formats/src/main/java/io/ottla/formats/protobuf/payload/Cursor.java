@@ -1,8 +1,8 @@
 package io.ottla.formats.protobuf.payload;
 
 import com.google.protobuf.WireFormat;
-import io.ottla.schemas.format.Limits;
-import io.ottla.schemas.format.UndecodableException;
+import io.ottla.registry.format.Limits;
+import io.ottla.registry.format.UndecodableException;
 import java.nio.ByteBuffer;
 
 /** A place in the bytes of a message. It leaves the buffer's position and byte order alone. */

@@ -3,7 +3,7 @@ package io.ottla.formats.protobuf.payload;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.ottla.formats.protobuf.model.Maps;
-import io.ottla.schemas.format.UndecodableException;
+import io.ottla.registry.format.UndecodableException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;

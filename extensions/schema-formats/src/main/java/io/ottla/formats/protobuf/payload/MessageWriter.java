@@ -16,7 +16,7 @@ import io.ottla.formats.protobuf.model.Fields;
 import io.ottla.formats.protobuf.model.Maps;
 import io.ottla.formats.protobuf.model.Names;
 import io.ottla.formats.protobuf.model.WireWriter;
-import io.ottla.schemas.format.UnencodableException;
+import io.ottla.registry.format.UnencodableException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.ottla.formats.protobuf.payload;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.ottla.schemas.format.UndecodableException;
+import io.ottla.registry.format.UndecodableException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;

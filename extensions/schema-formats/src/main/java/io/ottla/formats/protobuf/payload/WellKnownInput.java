@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.ottla.formats.encode.Given;
-import io.ottla.schemas.format.UnencodableException;
+import io.ottla.registry.format.UnencodableException;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.ottla.formats.protobuf.print;
 
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

@@ -8,7 +8,7 @@ import io.ottla.formats.protobuf.model.Fields;
 import io.ottla.formats.protobuf.model.Literals;
 import io.ottla.formats.protobuf.model.Maps;
 import io.ottla.formats.protobuf.model.Names;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

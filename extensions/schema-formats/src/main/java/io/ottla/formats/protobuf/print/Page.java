@@ -1,6 +1,6 @@
 package io.ottla.formats.protobuf.print;
 
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 
 /** The lines of a text. A blank line stands between two sections of a block. */
 final class Page {

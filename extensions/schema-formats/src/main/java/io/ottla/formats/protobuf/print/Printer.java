@@ -21,7 +21,7 @@ import io.ottla.formats.protobuf.model.Symbols;
 import io.ottla.formats.protobuf.model.Syntax;
 import io.ottla.formats.protobuf.print.Page.Section;
 import io.ottla.formats.protobuf.syntax.Range;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

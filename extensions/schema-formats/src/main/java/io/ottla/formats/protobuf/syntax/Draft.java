@@ -3,7 +3,7 @@ package io.ottla.formats.protobuf.syntax;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import io.ottla.formats.protobuf.model.Literals;
 import io.ottla.formats.protobuf.model.Names;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 import java.util.Map;
 
 /**

@@ -4,7 +4,7 @@ import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
 import com.google.protobuf.DescriptorProtos.EnumValueDescriptorProto;
 import io.ottla.formats.protobuf.model.Names;
 import io.ottla.formats.protobuf.model.Syntax;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 
 /** Reads enums. */
 final class EnumParser {

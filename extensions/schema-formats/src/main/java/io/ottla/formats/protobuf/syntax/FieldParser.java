@@ -11,7 +11,7 @@ import io.ottla.formats.protobuf.model.Literals;
 import io.ottla.formats.protobuf.model.Maps;
 import io.ottla.formats.protobuf.model.Names;
 import io.ottla.formats.protobuf.model.Syntax;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;

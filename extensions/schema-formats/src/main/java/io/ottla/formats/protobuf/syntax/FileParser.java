@@ -7,7 +7,7 @@ import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
 import io.ottla.formats.protobuf.model.Budget;
 import io.ottla.formats.protobuf.model.Literals;
 import io.ottla.formats.protobuf.model.Syntax;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 
 /** Reads the statements at the top of a file, and its services. */
 public final class FileParser {

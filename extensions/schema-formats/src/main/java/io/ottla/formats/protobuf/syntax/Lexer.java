@@ -3,7 +3,7 @@ package io.ottla.formats.protobuf.syntax;
 import com.google.protobuf.ByteString;
 import io.ottla.formats.protobuf.model.Budget;
 import io.ottla.formats.protobuf.model.Names;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 

@@ -10,7 +10,7 @@ import com.google.protobuf.DescriptorProtos.UninterpretedOption;
 import io.ottla.formats.protobuf.model.Fields;
 import io.ottla.formats.protobuf.model.Names;
 import io.ottla.formats.protobuf.model.Syntax;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

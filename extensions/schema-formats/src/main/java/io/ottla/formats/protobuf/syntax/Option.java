@@ -2,8 +2,8 @@ package io.ottla.formats.protobuf.syntax;
 
 import com.google.protobuf.DescriptorProtos.UninterpretedOption;
 import io.ottla.formats.protobuf.model.Budget;
-import io.ottla.schemas.format.Footprint;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.Footprint;
+import io.ottla.registry.format.InvalidSchemaException;
 import java.util.List;
 
 /**

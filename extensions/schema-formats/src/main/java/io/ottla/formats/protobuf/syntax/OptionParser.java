@@ -1,7 +1,7 @@
 package io.ottla.formats.protobuf.syntax;
 
 import com.google.protobuf.DescriptorProtos.UninterpretedOption;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 import java.util.ArrayList;
 import java.util.List;
 

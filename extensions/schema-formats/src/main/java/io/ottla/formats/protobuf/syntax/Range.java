@@ -3,7 +3,7 @@ package io.ottla.formats.protobuf.syntax;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
 import io.ottla.formats.protobuf.model.Syntax;
-import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.registry.format.InvalidSchemaException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

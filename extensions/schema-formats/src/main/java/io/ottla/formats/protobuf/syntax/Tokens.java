@@ -3,9 +3,9 @@ package io.ottla.formats.protobuf.syntax;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.ottla.formats.protobuf.model.Budget;
-import io.ottla.schemas.format.InvalidSchemaException;
-import io.ottla.schemas.format.Limits;
-import io.ottla.schemas.format.TooLargeException;
+import io.ottla.registry.format.InvalidSchemaException;
+import io.ottla.registry.format.Limits;
+import io.ottla.registry.format.TooLargeException;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.ottla.formats.json.pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.schemas.format.Footprint;
+import io.ottla.registry.format.Footprint;
 import java.util.List;
 import java.util.regex.PatternSyntaxException;
 import org.junit.jupiter.params.ParameterizedTest;

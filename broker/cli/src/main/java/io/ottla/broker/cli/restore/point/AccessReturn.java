@@ -1,0 +1,185 @@
+package io.ottla.broker.cli.restore.point;
+
+import io.ottla.broker.cli.backup.format.SavedAccess;
+import io.ottla.broker.cli.backup.job.Job;
+import io.ottla.broker.peer.client.Acls;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.LastingException;
+import io.ottla.broker.peer.client.Patience;
+import io.ottla.broker.peer.client.Quotas;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.provision.plan.AclWords;
+import io.ottla.broker.status.Words;
+import io.ottla.controller.access.Acl;
+import io.ottla.controller.access.AclBook;
+import io.ottla.controller.access.Hosts;
+import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.image.ClientQuotaKey;
+import io.ottla.wire.api.ErrorCode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Adds the saved ACLs and quotas, if the user has asked for them. It removes and replaces none. */
+record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
+    private static final Set<ErrorCode> REFUSALS_OF_HOSTS =
+            EnumSet.of(ErrorCode.INVALID_REQUEST, ErrorCode.UNSUPPORTED_VERSION);
+
+    void run(SavedAccess saved) throws IOException, InterruptedException {
+        List<Acl> acls = chosenAmong(saved.acls().orElse(List.of()));
+        List<Quotas.Change> quotas = saved.quotas().orElse(List.of());
+        if ((wish.has(Wish.Option.ACLS) && saved.acls().isEmpty())
+                || (wish.has(Wish.Option.QUOTAS) && saved.quotas().isEmpty())) {
+            throw new LastingException(
+                    "the point lacks the ACLs or quotas that you ask for, since its cluster did not tell them");
+        }
+        if (wish.has(Wish.Option.ACLS) && !acls.isEmpty()) {
+            job.insist(() -> LastingException.check("create ACLs", Acls.all(brokers)));
+            job.insist(() -> requireRanges(acls));
+        }
+        if (wish.has(Wish.Option.QUOTAS) && !quotas.isEmpty()) {
+            job.insist(() -> add(quotas, true));
+        }
+        restore(
+                Wish.Option.QUOTAS,
+                wish.topics().isEmpty() || wish.has(Wish.Option.QUOTAS) ? quotas.size() : 0,
+                "quota",
+                () -> add(quotas, false));
+        restore(Wish.Option.ACLS, acls.size(), "ACL", () -> create(acls));
+    }
+
+    /** An older cluster refuses or ignores a denial for an address range, and would still take the grants. */
+    private void requireRanges(List<Acl> acls) throws IOException {
+        Optional<Acl> withRange =
+                acls.stream().filter(acl -> Hosts.isRange(acl.host())).findFirst();
+        if (withRange.isPresent() && !Acls.allowsRanges(brokers)) {
+            throw new LastingException(
+                    "the point has ACLs with address ranges, such as '" + AclWords.of(withRange.get())
+                            + "'. These need metadata.version 4.4-IV1 in this cluster, so raise it first");
+        }
+    }
+
+    /** Older clusters have stored invalid hosts, such as 10.0.0.0/33. These match no client, so they may be left out. */
+    private void create(List<Acl> acls) throws IOException {
+        List<Reply<Void>> replies = Acls.create(brokers, acls);
+        List<Acl> created = new ArrayList<>();
+        List<Acl> leftOut = new ArrayList<>();
+        for (int index = 0; index < acls.size(); index++) {
+            Acl acl = acls.get(index);
+            Reply<Void> reply = replies.get(index);
+            if (!Hosts.isValid(acl.host()) && REFUSALS_OF_HOSTS.contains(reply.error())) {
+                leftOut.add(acl);
+            } else {
+                LastingException.check("create ACLs", reply);
+                created.add(acl);
+            }
+        }
+        if (!leftOut.isEmpty()) {
+            created.addAll(LastingException.check("read the ACLs", Acls.all(brokers)));
+            leaveOut(leftOut, AclBook.of(created));
+        }
+    }
+
+    /** Even an ACL that matches no client closes its resource, where resources without ACLs are open. */
+    private void leaveOut(List<Acl> invalid, AclBook present) throws LastingException {
+        for (Acl acl : invalid) {
+            if (!present.coversResourcesOf(acl)) {
+                throw new LastingException("the ACL '" + AclWords.of(acl)
+                        + "' has an invalid host, and its resource may be open to all users without it."
+                        + " Add another ACL for that resource, and repeat the command");
+            }
+            job.say("Left out the ACL '" + AclWords.of(acl) + "', since its host is invalid and matches no client.");
+        }
+    }
+
+    private void restore(Wish.Option option, int count, String thing, Patience.Action action)
+            throws IOException, InterruptedException {
+        if (count == 0) {
+            return;
+        }
+        if (!wish.has(option)) {
+            job.say("The point has " + Words.some(count, thing) + ", which only --"
+                    + option.name().toLowerCase(Locale.ROOT) + " restores.");
+        } else if (wish.has(Wish.Option.DRY_RUN)) {
+            job.say("Would restore " + Words.some(count, thing) + ".");
+        } else {
+            job.insist(action);
+            job.say("Restored " + Words.some(count, thing) + ".");
+        }
+    }
+
+    /**
+     * A named topic gets each ACL that held for it, for its own name alone. Other topics keep their rights. Without
+     * {@code --acls}, the ACLs are only counted, so the saved ones stand for their copies.
+     */
+    private List<Acl> chosenAmong(List<Acl> saved) {
+        if (wish.topics().isEmpty()) {
+            return saved.stream().distinct().toList();
+        }
+        NavigableMap<String, List<String>> newNames = new TreeMap<>();
+        wish.topics()
+                .forEach((name, savedName) -> newNames.computeIfAbsent(savedName, _ -> new ArrayList<>())
+                        .add(name));
+        Stream<Acl> chosen = wish.has(Wish.Option.ACLS)
+                ? saved.stream()
+                        .flatMap(acl -> matchedBy(acl, newNames).values().stream()
+                                .flatMap(List::stream)
+                                .map(name -> forTopic(acl, name)))
+                : saved.stream().filter(acl -> !matchedBy(acl, newNames).isEmpty());
+        return chosen.distinct().toList();
+    }
+
+    /** Returns a view of the topics that an ACL is about. */
+    private static <V> Map<String, V> matchedBy(Acl acl, NavigableMap<String, V> topics) {
+        String name = acl.resourceName();
+        if (acl.resourceType() != ResourceKind.TOPIC.code()) {
+            return Map.of();
+        }
+        if (acl.patternType() == Acl.PREFIXED) {
+            return topics.subMap(name, name + Character.MAX_VALUE);
+        }
+        return name.equals(Acl.WILDCARD) ? topics : topics.subMap(name, true, name, true);
+    }
+
+    private static Acl forTopic(Acl acl, String name) {
+        return new Acl(
+                acl.resourceType(),
+                name,
+                Acl.LITERAL,
+                acl.principal(),
+                acl.host(),
+                acl.operation(),
+                acl.permissionType());
+    }
+
+    private void add(List<Quotas.Change> quotas, boolean validateOnly) throws IOException {
+        var present = LastingException.check("read the quotas", Quotas.all(brokers));
+        List<Quotas.Change> lacking = quotas.stream()
+                .filter(quota -> !present.containsKey(quota.entity()))
+                .map(AccessReturn::withFiniteLimits)
+                .toList();
+        for (Reply<Void> reply : Quotas.change(brokers, lacking, validateOnly).values()) {
+            LastingException.check("set quotas", reply);
+        }
+    }
+
+    /**
+     * Older clusters have stored infinity and NaN, which are refused now. They become the highest limit, since the
+     * client would get the default quota without any.
+     */
+    private static Quotas.Change withFiniteLimits(Quotas.Change quota) {
+        Map<String, Double> limits = new TreeMap<>(quota.limits());
+        for (ClientQuotaKey key : ClientQuotaKey.values()) {
+            limits.computeIfPresent(key.text(), (name, limit) -> Double.isFinite(limit) ? limit : key.limitMax());
+        }
+        return new Quotas.Change(quota.entity(), limits, quota.removedKeys());
+    }
+}

@@ -1,0 +1,202 @@
+package io.ottla.tools.write;
+
+import io.ottla.broker.text.json.CompactJson;
+import io.ottla.broker.text.option.Arguments;
+import io.ottla.tools.command.AddedOptions;
+import io.ottla.tools.command.FailedException;
+import io.ottla.tools.encode.Doubts;
+import io.ottla.tools.encode.Draft;
+import io.ottla.tools.encode.Input;
+import io.ottla.tools.encode.RecordJson;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * Tells what the lines of {@code ottla write} stand for. Without an option, the first line decides for all. So a broken
+ * line among records in JSON is an error, and never becomes a value.
+ */
+final class LineForm implements Input.Form {
+    private static final Pattern PRINTED_START =
+            Pattern.compile("\\s*\\{\"topic\":\"[^\"]*\",\"partition\":\\d+,\"offset\":");
+
+    private static final String REMEDY_FOR_MIXED_LINES =
+            "Remove all lines that are no records, or add --plain to store each line as a value";
+
+    private enum Shape {
+        UNKNOWN,
+        PLAIN,
+        RECORDS
+    }
+
+    private final Optional<String> keySeparator;
+    private final boolean hasTombstones;
+    private final boolean encodes;
+    private final boolean readsFile;
+    private final boolean keepsTimestamps;
+    private final Doubts doubts;
+    private final Consumer<String> warnings;
+    private final Set<String> warned = new HashSet<>();
+    private Shape shape;
+    private boolean isGuessed;
+    private boolean hasFormerLines;
+
+    LineForm(Arguments options, Doubts doubts, Consumer<String> warnings) {
+        this.warnings = warnings;
+        this.doubts = doubts;
+        options.refuseTogether(WriteOptions.JSON, WriteOptions.PLAIN);
+        options.refuseTogether(WriteOptions.JSON, WriteOptions.WHOLE, WriteOptions.KEYS, WriteOptions.TOMBSTONES);
+        options.refuseTogether(
+                WriteOptions.JSON, WriteOptions.WHOLE, WriteOptions.KEY_SEPARATOR, WriteOptions.TOMBSTONES);
+        options.refuseTogether(WriteOptions.KEY, WriteOptions.KEYS, WriteOptions.TOMBSTONES);
+        options.refuseTogether(WriteOptions.KEY, WriteOptions.KEY_SEPARATOR);
+        keySeparator = options.value(WriteOptions.KEY_SEPARATOR)
+                .map(text -> text.replace("\\t", "\t"))
+                .or(() -> options.has(WriteOptions.KEYS) ? Optional.of("\t") : Optional.empty());
+        hasTombstones = options.has(WriteOptions.TOMBSTONES);
+        encodes = options.has(AddedOptions.ENCODE);
+        keepsTimestamps = !options.has(WriteOptions.NEW_TIMESTAMPS);
+        readsFile =
+                options.operands().size() > 1 && !options.operands().getLast().equals("-");
+        if (options.has(WriteOptions.JSON)) {
+            shape = Shape.RECORDS;
+        } else {
+            shape = options.has(WriteOptions.PLAIN) || hasTombstones || keySeparator.isPresent()
+                    ? Shape.PLAIN
+                    : Shape.UNKNOWN;
+        }
+    }
+
+    @Override
+    public void begin(String firstLine, String following) {
+        if (shape == Shape.UNKNOWN) {
+            isGuessed = true;
+            shape = guess(firstLine);
+            if (shape == Shape.PLAIN && following.lines().anyMatch(LineForm::isPrinted)) {
+                throw new FailedException("it is no record, but records follow. " + REMEDY_FOR_MIXED_LINES);
+            }
+        }
+    }
+
+    private static boolean isPrinted(String line) {
+        return PRINTED_START.matcher(line).lookingAt();
+    }
+
+    /** A record as JSON is refused if it is truncated. Many editors save a file without the last line end. */
+    @Override
+    public void endWithinLine(long lineNumber) {
+        if (shape == Shape.PLAIN && !readsFile) {
+            warnings.accept("line " + lineNumber + " has no line end. If the program before the pipe has failed,"
+                    + " the last record may be truncated");
+        }
+    }
+
+    @Override
+    public boolean spansLines(String firstLine) {
+        return shape == Shape.RECORDS ? !isGuessed : encodes && !hasTombstones && keySeparator.isEmpty();
+    }
+
+    private Shape guess(String line) {
+        if (RecordJson.isTakenAsRecord(line) || isPrinted(line)) {
+            return Shape.RECORDS;
+        }
+        if (!encodes && Set.of("{", "[").contains(line.strip())) {
+            throw new FailedException("this JSON has several lines. Add --json if it has records, --whole if it is one"
+                    + " value, or --plain to store each line; jq -c makes one line of each value");
+        }
+        if (line.startsWith("[") && isPrinted(line.substring(1))) {
+            throw new FailedException("it is a list of records. Pass it through jq -c '.[]', or add --plain to store"
+                    + " each line as a value");
+        }
+        Optional<RecordJson> object = RecordJson.of(line);
+        Set<String> names = object.map(record -> record.members().keySet()).orElse(Set.of());
+        boolean isRecord = object.map(KcatLine::translated)
+                .filter(RecordJson::hasFormOfRecord)
+                .isPresent();
+        if (isRecord && (names.contains("key") || names.contains("headers"))) {
+            throw new FailedException("it looks like a record. Add --json to take the key, the value and the headers"
+                    + " from each line, or --plain to store each line as a value");
+        }
+        return Shape.PLAIN;
+    }
+
+    @Override
+    public Optional<Draft> draftOf(String text) {
+        if (shape == Shape.RECORDS) {
+            RecordJson line = RecordJson.required(text);
+            if (line.members().containsKey("payload") && text.indexOf('\uFFFD') >= 0) {
+                doubts.raise("a line of kcat has U+FFFD, which jq and editors put in place of binary data;"
+                        + " 'ottla read --json' keeps all bytes");
+            }
+            return record(KcatLine.translated(line), text);
+        }
+        if (isGuessed && isPrinted(text)) {
+            throw new FailedException(
+                    "it is a record, but the first line was none and was taken as a value. " + REMEDY_FOR_MIXED_LINES);
+        }
+        if (hasTombstones) {
+            return Optional.of(Draft.of(Draft.Text.of(text), Draft.Bytes.NULL));
+        }
+        if (keySeparator.isEmpty()) {
+            return Optional.of(Draft.of(Draft.Bytes.NULL, Draft.Text.of(text)));
+        }
+        int end = text.indexOf(keySeparator.get());
+        if (end < 0) {
+            throw new FailedException("it lacks the key's separator " + CompactJson.of(keySeparator.get())
+                    + "; correct the line, or name another separator by --key-separator");
+        }
+        // 'read --keys' prints nothing for a null key. Empty keys would all go to one partition.
+        return Optional.of(Draft.of(
+                end == 0 ? Draft.Bytes.NULL : Draft.Text.of(text.substring(0, end)),
+                Draft.Text.of(text.substring(end + keySeparator.get().length()))));
+    }
+
+    private Optional<Draft> record(RecordJson record, String text) {
+        if (record.members().containsKey(FormerLine.MARK)) {
+            hasFormerLines = true;
+            return Optional.of(FormerLine.draftOf(text));
+        }
+        if (record.members().containsKey("marker")) {
+            warnOnce("the markers of transactions are left out");
+            return Optional.empty();
+        }
+        if (record.members().containsKey("transactionOf")) {
+            doubts.raise("a record of a transaction would become a plain record, even if the transaction was aborted");
+        }
+        try {
+            Draft draft = record.draft();
+            if (keepsTimestamps
+                    && draft.timestampMs().filter(LineForm::hasTenDigits).isPresent()) {
+                doubts.raise("a timestamp of 10 digits counts as milliseconds, and so lies in 1970. Multiply seconds"
+                        + " by 1000, or add --new-timestamps");
+            }
+            if (keepsTimestamps
+                    && record.members().getOrDefault("timestamp", "").startsWith("-")) {
+                warnOnce("a record with a negative timestamp, which stands for none, gets the present time");
+            }
+            return Optional.of(draft);
+        } catch (FailedException wrong) {
+            boolean mayBeValue = isGuessed && wrong.getMessage().contains("is no field");
+            throw mayBeValue
+                    ? new FailedException(wrong.getMessage() + "; --plain stores each line as a value")
+                    : wrong;
+        }
+    }
+
+    private static boolean hasTenDigits(long timestamp) {
+        return timestamp >= 1_000_000_000L && timestamp < 10_000_000_000L;
+    }
+
+    @Override
+    public boolean isUnordered() {
+        return hasFormerLines;
+    }
+
+    private void warnOnce(String warning) {
+        if (warned.add(warning)) {
+            warnings.accept(warning);
+        }
+    }
+}

@@ -1,2 +1,0 @@
-/** The parts of a request to the console, and its refusal. */
-package io.ottla.broker.observe.console.request;

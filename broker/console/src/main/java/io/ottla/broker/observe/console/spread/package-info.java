@@ -1,2 +1,0 @@
-/** How replicas and leaders are spread over the brokers, and how far their moves have come. */
-package io.ottla.broker.observe.console.spread;

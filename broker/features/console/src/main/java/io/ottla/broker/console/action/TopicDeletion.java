@@ -1,0 +1,92 @@
+package io.ottla.broker.console.action;
+
+import io.ottla.broker.console.request.Fields;
+import io.ottla.broker.console.request.Refusal;
+import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.text.json.JsonObject;
+import io.ottla.controller.access.Operation;
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Deletes a topic by its id, so that a later topic of the same name stays. A user who confirms the loss of messages
+ * also gives up those that arrive meanwhile, or a busy topic could never be deleted. A user who was shown none has
+ * agreed to lose none.
+ */
+record TopicDeletion(ClusterClient client, String name) implements Action {
+    private static final int TIMEOUT_MS = 10_000;
+
+    @Override
+    public JsonObject preview(Fields wish) throws IOException, Refusal {
+        wish.allowNone();
+        return lossOf(deletable()).toJson();
+    }
+
+    @Override
+    public boolean isUndoneBy(Supplier<Declarations> declared, Fields wish) {
+        return declared.get().topics().contains(name);
+    }
+
+    @Override
+    public JsonObject apply(Fields plan) throws IOException, Refusal {
+        if (!name.equals(plan.textOrNull("topic"))) {
+            throw Refusal.wrong("the body must be the response to a preview for topic " + name);
+        }
+        plan.allow("topic", "id", "partitionCount", "recordCount", Actions.APPLIED, Actions.DECLARED);
+        MetadataResponseTopic topic = deletable();
+        if (!plan.text("id").equals(topic.topicId().toString())) {
+            throw outdated("the topic was created again");
+        }
+        Loss loss = lossOf(topic);
+        boolean wasEmpty = plan.has("recordCount") && plan.number("recordCount", 0, Long.MAX_VALUE) == 0;
+        if (wasEmpty && loss.recordCount() != 0) {
+            throw outdated("the topic was empty, and may have messages now");
+        }
+        Refusal.check(title(), Topics.delete(client, topic.topicId(), TIMEOUT_MS));
+        return loss.toJson();
+    }
+
+    private static Refusal outdated(String cause) {
+        return new Refusal(Refusal.CONFLICT, "nothing was deleted, because " + cause + ": make a new preview");
+    }
+
+    private MetadataResponseTopic deletable() throws IOException, Refusal {
+        return new Operator(client).topic(name, Operation.DELETE, "delete");
+    }
+
+    /** @param recordCount by the offsets, so too high after a compaction; -1 if a partition does not tell its own */
+    private record Loss(MetadataResponseTopic topic, long recordCount) {
+        JsonObject toJson() {
+            return new JsonObject()
+                    .put("topic", topic.name())
+                    .put("id", topic.topicId().toString())
+                    .put("partitionCount", topic.partitions().size())
+                    .putKnown("recordCount", recordCount);
+        }
+    }
+
+    /** A partition without a leader makes the count unknown. Its topic must be deletable too. */
+    private Loss lossOf(MetadataResponseTopic topic) throws IOException {
+        Map<Integer, List<TopicPartition>> leaders = LedPartition.byLeader(LedPartition.allOf(topic));
+        Map<TopicPartition, Long> starts = PartitionReads.offsets(client, leaders, PartitionReads.EARLIEST);
+        Map<TopicPartition, Long> ends = PartitionReads.offsets(client, leaders, PartitionReads.LATEST);
+        boolean areAllKnown =
+                Math.min(starts.size(), ends.size()) == topic.partitions().size();
+        return new Loss(topic, areAllKnown ? sum(ends) - sum(starts) : -1);
+    }
+
+    private static long sum(Map<TopicPartition, Long> offsets) {
+        return offsets.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private String title() {
+        return "topic " + name;
+    }
+}

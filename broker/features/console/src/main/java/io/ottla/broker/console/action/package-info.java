@@ -1,0 +1,12 @@
+/**
+ * The changes that a user can make in the console: of topics, settings, groups, schemas, ACLs, users and quotas.
+ *
+ * <pre>
+ *   POST        a wish   ──► Action.preview ──► a plan, which the page shows
+ *   POST ?apply the plan ──► Action.apply   ──► refused if the facts behind the plan have changed
+ * </pre>
+ *
+ * <p>The console keeps nothing between the two steps. A plan needs no signature: the brokers get the same requests as
+ * from an admin client of this user, and check the user's rights.
+ */
+package io.ottla.broker.console.action;

@@ -1,0 +1,18 @@
+/**
+ * The history of the last hour and the last day, which the console shows as graphs. It is kept in memory, and is
+ * collected whether or not a page is open.
+ *
+ * <pre>
+ *   all brokers ──► Recorder ──► Sample ──► History ──► HistoryPages ──► a user
+ *    (Activity)     each 30 s    adds up    Series      leaves out what
+ *                   by Timeline  reports    on Shelves  the ACLs hide
+ * </pre>
+ *
+ * <p>Unlike the rest of the console, the {@link io.ottla.broker.console.history.Recorder} asks the brokers as
+ * this node, and all users share its history. So {@link io.ottla.broker.console.history.HistoryPages} asks the
+ * node's authorizer for each response.
+ *
+ * <p>A value is either complete or unknown. For example, if one of a topic's leaders does not answer, the topic gets
+ * a gap, and not the sum of the other leaders.
+ */
+package io.ottla.broker.console.history;

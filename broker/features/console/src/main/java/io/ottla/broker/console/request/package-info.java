@@ -1,0 +1,2 @@
+/** The parts of a request to the console, and its refusal. */
+package io.ottla.broker.console.request;

@@ -1,0 +1,13 @@
+/**
+ * Runs plug-ins that were written for Kafka. A node loads this package only if its settings name one, except for
+ * {@link io.ottla.bridge.Distribution}, which also finds the jars of S3 and of the schemas' formats.
+ *
+ * <pre>
+ *   the broker's class loader           │  PluginLoader: tools/, CLASSPATH, plugins/
+ *   broker ──► PluginThreads ──► Bridge ┼─► io.ottla.bridge.kafka ──► the plug-in
+ * </pre>
+ *
+ * <p>No type of Kafka crosses the line. A plug-in may block or throw, so its code runs on {@link
+ * io.ottla.bridge.PluginThreads} alone.
+ */
+package io.ottla.bridge;

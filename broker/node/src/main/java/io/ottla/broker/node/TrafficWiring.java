@@ -1,0 +1,66 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.api.produce.ProduceHooks;
+import io.ottla.broker.api.sign.Sign;
+import io.ottla.broker.coordinator.guard.TransactionGuards;
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.net.dispatch.ApiHandler;
+import io.ottla.broker.net.dispatch.quota.ClientQuotas;
+import io.ottla.broker.net.dispatch.quota.QuotaWindow;
+import io.ottla.broker.shard.Shards;
+import java.util.List;
+import java.util.Optional;
+
+/** The APIs that write and read partitions, with their quotas and metrics. */
+final class TrafficWiring implements BrokerPart {
+    private final Node node;
+    private final PartitionService service;
+    private final TransactionGuards guards;
+    private final ClientQuotas quotas;
+    private final ProduceHooks hooks;
+    private final Optional<ZoneWiring> zones;
+
+    TrafficWiring(Node node, Shards shards, PartitionService service, TransactionGuards guards, SchemaWiring registry) {
+        this.node = node;
+        this.service = service;
+        this.guards = guards;
+        this.quotas = new ClientQuotas(
+                shards.all(), QuotaWindow.of(node.settings().configs().values()), node.budget());
+        this.hooks = registry.extend(ProduceHooks.builtIn(service.partitions(), service.views()));
+        // The settings have dropped any selector but the rack-aware one.
+        boolean hasSelector = !node.settings()
+                .configs()
+                .given()
+                .getOrDefault("replica.selector.class", "")
+                .isBlank();
+        this.zones = hasSelector || node.settings().node().rack().isPresent()
+                ? Optional.of(new ZoneWiring(node, service.partitions(), hasSelector))
+                : Optional.empty();
+        service.register(node.metrics());
+        if (node.settings().metricsListener().isPresent()) {
+            service.partitions().countTraffic();
+        }
+    }
+
+    ClientQuotas quotas() {
+        return quotas;
+    }
+
+    @Override
+    public void follow(ControllerAccess cluster) {
+        cluster.controller().addListener(quotas);
+        if (zones.isPresent()) {
+            zones.get().follow(cluster);
+        }
+    }
+
+    @Override
+    public List<Sign> signs() {
+        return zones.isPresent() ? zones.get().signs() : List.of();
+    }
+
+    @Override
+    public List<ApiHandler<?, ?>> handlers(ControllerAccess cluster) {
+        return new DataHandlers(service, guards, quotas, hooks).create(node.settings(), node.random(), node.budget());
+    }
+}

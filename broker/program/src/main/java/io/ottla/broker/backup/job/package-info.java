@@ -1,2 +1,0 @@
-/** The surroundings of one command: its clock, limits, retries and report. Simulations give their own. */
-package io.ottla.broker.backup.job;

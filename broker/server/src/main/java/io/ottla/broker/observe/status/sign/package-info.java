@@ -1,2 +1,0 @@
-/** The faults that only a broker itself knows, and their way to a client in the answer to DescribeCluster. */
-package io.ottla.broker.observe.status.sign;

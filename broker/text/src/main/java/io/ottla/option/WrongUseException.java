@@ -1,8 +1,0 @@
-package io.ottla.option;
-
-/** An option or a setting is wrong. The message is for the user, and has no secret. */
-public final class WrongUseException extends RuntimeException {
-    public WrongUseException(String message) {
-        super(message, null, false, false);
-    }
-}

@@ -1,7 +1,0 @@
-/**
- * The command lines of all commands, parsed by picocli. A command declares each {@link io.ottla.option.Option} once, and
- * lists it in a {@link io.ottla.option.Usage}, which gives the help and the {@link io.ottla.option.Arguments}.
- *
- * <p>Picocli's annotations are not used, since reflection would slow down each start.
- */
-package io.ottla.option;

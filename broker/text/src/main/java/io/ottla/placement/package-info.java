@@ -1,2 +1,0 @@
-/** How producers place keys in partitions, and which way a topic's records show. For the console and {@code ottla write}. */
-package io.ottla.placement;

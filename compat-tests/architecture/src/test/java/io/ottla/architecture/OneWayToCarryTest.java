@@ -1,0 +1,63 @@
+package io.ottla.architecture;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.api.topic.RestoreField;
+import io.ottla.broker.mirror.transfer.TargetWriter;
+import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.peer.client.Topics;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Mirrors and restores create topics and store offsets only by the {@link TargetWriter}, so that a mend reaches all. */
+class OneWayToCarryTest {
+
+    private static final String FEATURES = "io.ottla.broker.(transfer|mirror|backup|tier|cli.mirror|cli.restore)\\..*";
+    private static final String WRITER = TargetWriter.class.getName();
+
+    private static Stream<String> callersOf(Class<?> owner, String methods) {
+        return ProductionClasses.ALL.get(owner).getAccessesToSelf().stream()
+                .filter(access -> access.getName().matches(methods))
+                .map(access -> access.getOriginOwner().getName());
+    }
+
+    @Test
+    void onlyTheWriterCreatesTopics() {
+        assertThat(callersOf(RestoreField.class, "requestFor")).containsExactly(WRITER);
+        assertThat(callersOf(Topics.class, "create.*"))
+                .filteredOn(name -> name.matches(FEATURES))
+                .containsExactly(WRITER);
+    }
+
+    @Test
+    void onlyTheWriterStoresOffsets() {
+        assertThat(callersOf(GroupOffsets.class, "store"))
+                .filteredOn(name -> name.matches(FEATURES))
+                .containsExactly(WRITER);
+    }
+
+    @Test
+    void noFeatureBuildsSuchRequestsItself() {
+        noClasses()
+                .that()
+                .haveNameMatching(FEATURES)
+                .and()
+                .doNotHaveFullyQualifiedName(WRITER)
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(".*\\.(CreateTopics|OffsetCommit|AlterShareGroupOffsets)Request")
+                .check(ProductionClasses.ALL);
+    }
+
+    @Test
+    void restoresDoNotUseMirrors() {
+        noClasses()
+                .that()
+                .resideInAnyPackage("io.ottla.broker.cli.backup..", "io.ottla.broker.cli.restore..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.ottla.broker..mirror..")
+                .check(ProductionClasses.ALL);
+    }
+}

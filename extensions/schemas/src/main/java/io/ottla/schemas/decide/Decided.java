@@ -1,7 +1,0 @@
-package io.ottla.schemas.decide;
-
-import io.ottla.schemas.image.Change;
-import java.util.List;
-
-/** @param result holds once the changes are committed, or at once if there are none */
-public record Decided<T>(T result, List<Change> changes) {}

@@ -1,8 +1,0 @@
-package io.ottla.schemas.parse;
-
-/** Ends a parse that needs more heap than it may take. */
-final class NoRoomException extends RuntimeException {
-    NoRoomException() {
-        super(null, null, false, false);
-    }
-}

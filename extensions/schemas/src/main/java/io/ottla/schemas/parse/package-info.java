@@ -1,2 +1,0 @@
-/** Gives schemas, with all that they refer to, to their formats, and keeps the results that are in use. */
-package io.ottla.schemas.parse;

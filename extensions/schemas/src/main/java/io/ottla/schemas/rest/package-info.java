@@ -1,2 +1,0 @@
-/** Confluent's REST API as a function from a request and an image to an answer and records. {@link io.ottla.schemas.rest.RestApi} has the routes. */
-package io.ottla.schemas.rest;
