@@ -1,6 +1,7 @@
 package io.ottla.storage.log.append;
 
-import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.LogStatus;
+import io.ottla.storage.log.state.MarkFiles;
 import io.ottla.storage.segment.BackgroundWrite;
 import java.io.IOException;
 import java.util.Optional;
@@ -11,11 +12,13 @@ import java.util.Optional;
  * PartitionLog.write}, waits for that thread. Used by the log's owner.
  */
 public final class BackgroundWrites {
-    private final LogState log;
+    private final LogStatus status;
+    private final MarkFiles markFiles;
     private final LogWriter writer;
 
-    public BackgroundWrites(LogState log, LogWriter writer) {
-        this.log = log;
+    public BackgroundWrites(LogStatus status, MarkFiles markFiles, LogWriter writer) {
+        this.status = status;
+        this.markFiles = markFiles;
         this.writer = writer;
     }
 
@@ -80,9 +83,9 @@ public final class BackgroundWrites {
      * PartitionLog.write} instead, which handles the disk's error.
      */
     public Optional<BackgroundWrite> begin() {
-        log.checkUsable();
+        status.checkUsable();
         try {
-            log.markFiles.markStart();
+            markFiles.markStart();
             return Optional.of(writer.beginBackground());
         } catch (IOException refused) {
             return Optional.empty();

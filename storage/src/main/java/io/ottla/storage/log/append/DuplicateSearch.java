@@ -1,7 +1,6 @@
 package io.ottla.storage.log.append;
 
 import io.ottla.storage.log.state.LogHealth;
-import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.producer.AppendVerdict;
 import io.ottla.storage.producer.ProducerAppend;
@@ -38,10 +37,9 @@ final class DuplicateSearch implements BatchVisitor {
     }
 
     /** Returns the verdict {@link AppendVerdict.Duplicate} if the log has {@code records} before {@code endOffset}. */
-    static Optional<AppendVerdict> find(ProducerAppend.Records records, long endOffset, LogState log)
-            throws IOException {
-        DuplicateSearch search = new DuplicateSearch(records, log.health);
-        Segments segments = log.segments;
+    static Optional<AppendVerdict> find(
+            ProducerAppend.Records records, long endOffset, Segments segments, LogHealth health) throws IOException {
+        DuplicateSearch search = new DuplicateSearch(records, health);
         long end = endOffset;
         while (end > segments.first().baseOffset() && search.found.isEmpty() && search.batches < BATCHES_MAX) {
             LogSegment segment = segments.get(segments.floor(end - 1));

@@ -4,6 +4,7 @@ import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.log.environment.AppendMemory;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.log.state.LogOffsets;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.ProducerAppends;
@@ -37,6 +38,7 @@ public final class LogAppender implements LogGuard.Staging {
     private static final int CROWDED_SEGMENT_BYTES = 1 << 30;
 
     private final LogState log;
+    private final LogOffsets offsets;
     private final LogWriter writer;
     private long stagedEndOffset;
     private long stagedFirstTimestamp;
@@ -50,9 +52,10 @@ public final class LogAppender implements LogGuard.Staging {
 
     public LogAppender(LogState log, LogFlusher flusher) {
         this.log = log;
+        this.offsets = log.offsets();
         this.writer = new LogWriter(log, flusher);
-        this.stagedEndOffset = log.logEndOffset();
-        this.isEndReadable = log.segments.active().sizeBytes() == 0;
+        this.stagedEndOffset = offsets.logEndOffset();
+        this.isEndReadable = log.segments().active().sizeBytes() == 0;
     }
 
     public long stagedEndOffset() {
@@ -75,15 +78,16 @@ public final class LogAppender implements LogGuard.Staging {
                 && batch.sizeInBytes() > log.config().segments().bytes()) {
             return new StageResult.Rejected(
                     ErrorCode.RECORD_LIST_TOO_LARGE,
-                    "the batch has " + batch.sizeInBytes() + " bytes, but segments of " + log.partition
-                            + " are limited to " + log.config().segments().bytes());
+                    "the batch has " + batch.sizeInBytes() + " bytes, but segments of "
+                            + log.folder().partition() + " are limited to "
+                            + log.config().segments().bytes());
         }
         long firstOffset = request.givesOffsets() ? stagedEndOffset : batch.baseOffset();
         if (firstOffset < stagedEndOffset) {
             return new StageResult.Rejected(
                     ErrorCode.INVALID_RECORD,
                     "a replicated batch starts at offset " + firstOffset + ", before the end of the log of "
-                            + log.partition + " at " + stagedEndOffset);
+                            + log.folder().partition() + " at " + stagedEndOffset);
         }
         StageResult decided = batch.hasProducerId() ? decideOnProducer(batch, firstOffset, request) : null;
         if (decided != null) {
@@ -99,7 +103,8 @@ public final class LogAppender implements LogGuard.Staging {
                 || batch.magic() != RecordBatch.MAGIC
                 || batch.lastOffsetDelta() < 0) {
             return new StageResult.Rejected(
-                    ErrorCode.CORRUPT_MESSAGE, "the data for " + log.partition + " is not a single valid batch");
+                    ErrorCode.CORRUPT_MESSAGE,
+                    "the data for " + log.folder().partition() + " is not a single valid batch");
         }
         return null;
     }
@@ -118,7 +123,7 @@ public final class LogAppender implements LogGuard.Staging {
             if (marker.isEmpty()) {
                 return null;
             }
-            verdict = log.producers.decide(marker.get(), request.origin(), request.transactionVersion());
+            verdict = log.producers().decide(marker.get(), request.origin(), request.transactionVersion());
         } else {
             verdict = decide(ProducerAppends.records(batch, firstOffset), request);
             if (isDoubtful(verdict, batch.producerId(), request)) {
@@ -132,29 +137,31 @@ public final class LogAppender implements LogGuard.Staging {
         }
         if (verdict instanceof AppendVerdict.Duplicate earlier) {
             return new StageResult.Duplicate(
-                    earlier.firstOffset(), earlier.lastOffset(), earlier.timestampMs(), log.logStartOffset());
+                    earlier.firstOffset(), earlier.lastOffset(), earlier.timestampMs(), offsets.logStartOffset());
         }
         AppendVerdict.Rejected rejected = (AppendVerdict.Rejected) verdict;
         return new StageResult.Rejected(rejected.error(), rejected.reason());
     }
 
     private boolean isDoubtful(AppendVerdict verdict, long producerId, AppendRequest request) {
-        if (!log.health.mayLackRecords() || !log.health.isRepairable()) {
+        if (!log.health().mayLackRecords() || !log.health().isRepairable()) {
             doubts = null;
             return false;
         }
         if (doubts == null) {
-            doubts = new ProducerDoubts(log);
+            doubts = new ProducerDoubts(log.health(), log.producers());
         }
         return request.origin() == AppendOrigin.CLIENT && doubts.concern(verdict, producerId, request.nowMs());
     }
 
     private AppendVerdict decide(ProducerAppend.Records records, AppendRequest request) throws IOException {
-        AppendVerdict verdict = log.producers.decide(records, request.origin(), request.ticket());
+        AppendVerdict verdict = log.producers().decide(records, request.origin(), request.ticket());
         if (verdict instanceof AppendVerdict.Rejected && request.origin() == AppendOrigin.CLIENT) {
-            OptionalLong endOffset = log.producers.forgottenBefore(records, log.health.hasHiddenBatches());
+            OptionalLong endOffset =
+                    log.producers().forgottenBefore(records, log.health().hasHiddenBatches());
             if (endOffset.isPresent()) {
-                return DuplicateSearch.find(records, endOffset.getAsLong(), log).orElse(verdict);
+                return DuplicateSearch.find(records, endOffset.getAsLong(), log.segments(), log.health())
+                        .orElse(verdict);
             }
         }
         return verdict;
@@ -165,8 +172,14 @@ public final class LogAppender implements LogGuard.Staging {
         boolean stampTime = log.config().logAppendTime() && request.givesTimestamps();
         long maxTimestamp = stampTime ? request.nowMs() : batch.maxTimestamp();
         long lastOffset = firstOffset + batch.lastOffsetDelta();
-        if (request.isArrival()) {
-            LogArrivals.note(log, firstOffset, maxTimestamp, request.nowMs());
+        if (request.isArrival() && log.environment().notesArrivals()) {
+            LogArrivals.note(
+                    log.markFiles(),
+                    log.config(),
+                    log.producers().settings(),
+                    firstOffset,
+                    maxTimestamp,
+                    request.nowMs());
         }
         if (mustRoll(batch.sizeInBytes(), lastOffset, maxTimestamp, request.nowMs())) {
             rollBefore(firstOffset, request.nowMs());
@@ -187,15 +200,18 @@ public final class LogAppender implements LogGuard.Staging {
         if (batch.hasProducerId() && batch.isControl()) {
             endTransaction(batch, firstOffset);
         } else if (batch.hasProducerId()) {
-            log.producers.append(ProducerAppends.records(batch, firstOffset));
+            log.producers().append(ProducerAppends.records(batch, firstOffset));
         } else {
-            log.producers.advanceTo(stagedEndOffset);
+            log.producers().advanceTo(stagedEndOffset);
         }
         if (request.origin().isCopy()) {
-            log.producers.thinOutCopy(orArrival(maxTimestamp, lastOffset), request.nowMs());
+            log.producers().thinOutCopy(orArrival(maxTimestamp, lastOffset), request.nowMs());
         }
         return new StageResult.Appended(
-                firstOffset, lastOffset, stampTime ? request.nowMs() : StageResult.NO_TIMESTAMP, log.logStartOffset());
+                firstOffset,
+                lastOffset,
+                stampTime ? request.nowMs() : StageResult.NO_TIMESTAMP,
+                offsets.logStartOffset());
     }
 
     /** A roll after a gap cannot wait, since readers would find a segment that begins after the log's end. */
@@ -210,14 +226,14 @@ public final class LogAppender implements LogGuard.Staging {
 
     private void noteEpoch(int leaderEpoch, long firstOffset) {
         if (leaderEpoch >= 0) {
-            log.epochs.assign(leaderEpoch, firstOffset);
+            log.epochs().assign(leaderEpoch, firstOffset);
         }
     }
 
     private void endTransaction(RecordBatch marker, long offset) throws IOException {
         Optional<CompletedTransaction> completed =
-                ProducerAppends.marker(marker, offset).flatMap(log.producers::append);
-        log.producers.advanceTo(stagedEndOffset);
+                ProducerAppends.marker(marker, offset).flatMap(log.producers()::append);
+        log.producers().advanceTo(stagedEndOffset);
         if (completed.isPresent() && completed.get().aborted()) {
             writer.staged().addAborted(ProducerAppends.aborted(completed.get()));
         }
@@ -237,7 +253,7 @@ public final class LogAppender implements LogGuard.Staging {
         }
         // Followers cannot refuse records, so a lack of heap puts off the roll instead.
         return isRollDue(bytes + size, lastOffset, maxTimestamp, nowMs)
-                && (bytes + size > CROWDED_SEGMENT_BYTES || log.segments.mayGrow());
+                && (bytes + size > CROWDED_SEGMENT_BYTES || log.segments().mayGrow());
     }
 
     /** @param bytes the size of the active segment with the next batch */
@@ -277,8 +293,8 @@ public final class LogAppender implements LogGuard.Staging {
         guard.begin("appending to");
         try {
             write();
-            log.segmentList.afterWrite();
-            log.markFiles.markStart();
+            log.segmentList().afterWrite();
+            log.markFiles().markStart();
         } catch (IOException refused) {
             throw guard.takeBack("appending to", refused);
         }
@@ -291,9 +307,9 @@ public final class LogAppender implements LogGuard.Staging {
     /** Moves the log's end forward to {@code offset}. */
     public void skipTo(long offset, long nowMs) throws IOException {
         write();
-        if (offset > log.logEndOffset()) {
+        if (offset > offsets.logEndOffset()) {
             writer.roll(offset, nowMs);
-            log.moveEndTo(offset);
+            offsets.advanceEndTo(offset);
             stagedEndOffset = offset;
         }
     }
@@ -307,10 +323,10 @@ public final class LogAppender implements LogGuard.Staging {
             return false;
         }
         try {
-            writer.roll(log.logEndOffset(), nowMs);
+            writer.roll(offsets.logEndOffset(), nowMs);
             return true;
         } catch (ShortageException shortage) {
-            log.noteShortage(shortage, nowMs);
+            log.folder().noteShortage(shortage, nowMs);
             return false;
         }
     }
@@ -331,6 +347,6 @@ public final class LogAppender implements LogGuard.Staging {
     }
 
     private AppendMemory memory() {
-        return log.environment.appends();
+        return log.environment().appends();
     }
 }

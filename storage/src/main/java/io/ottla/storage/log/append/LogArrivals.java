@@ -2,7 +2,8 @@ package io.ottla.storage.log.append;
 
 import io.ottla.storage.log.LogConfig;
 import io.ottla.storage.log.state.LogGuard;
-import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.MarkFiles;
+import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.storage.retention.Arrivals;
 import java.io.IOException;
 
@@ -17,38 +18,44 @@ public final class LogArrivals {
     private static final long TOLERANCE_MS_MIN = 500;
     private static final long TOLERANCE_MS_MAX = 300_000;
 
-    private final LogState log;
+    private final MarkFiles markFiles;
     private final LogGuard guard;
 
-    public LogArrivals(LogState log, LogGuard guard) {
-        this.log = log;
+    public LogArrivals(MarkFiles markFiles, LogGuard guard) {
+        this.markFiles = markFiles;
         this.guard = guard;
     }
 
     public Arrivals get() {
-        return log.marks().arrivals();
+        return markFiles.get().arrivals();
     }
 
     /** Notes that the records from {@code offset} on come from a log that has {@code theirs} for them. */
     public void copy(Arrivals theirs, long offset) {
         Arrivals next = get().continuedBy(theirs, offset);
         if (!next.equals(get())) {
-            guard.change("noting the arrivals of", () -> log.markFiles.store(next));
+            guard.change("noting the arrivals of", () -> markFiles.store(next));
         }
     }
 
     /** Notes a batch that is new in this cluster. */
-    static void note(LogState log, long offset, long timestampMs, long nowMs) throws IOException {
-        Arrivals before = log.marks().arrivals();
-        if (log.environment.notesArrivals() && (nowMs - timestampMs > TOLERANCE_MS_MIN || !before.isEmpty())) {
-            log.markFiles.store(before.afterAppend(offset, timestampMs, nowMs, toleranceMs(log)));
+    static void note(
+            MarkFiles markFiles,
+            LogConfig config,
+            ProducerSettings producers,
+            long offset,
+            long timestampMs,
+            long nowMs)
+            throws IOException {
+        Arrivals before = markFiles.get().arrivals();
+        if (nowMs - timestampMs > TOLERANCE_MS_MIN || !before.isEmpty()) {
+            markFiles.store(before.afterAppend(offset, timestampMs, nowMs, toleranceMs(config, producers)));
         }
     }
 
     /** Follows the shortest time that counts from a record's arrival. */
-    private static long toleranceMs(LogState log) {
-        LogConfig config = log.config();
-        long shortestMs = log.producers.settings().producerIdExpirationMs();
+    private static long toleranceMs(LogConfig config, ProducerSettings producers) {
+        long shortestMs = producers.producerIdExpirationMs();
         shortestMs = shorter(shortestMs, config.retention().retentionMs());
         shortestMs = shorter(shortestMs, config.tier().localRetention().retentionMs());
         shortestMs = shorter(shortestMs, config.compaction().minLagMs());

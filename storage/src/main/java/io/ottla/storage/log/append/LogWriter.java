@@ -2,13 +2,13 @@ package io.ottla.storage.log.append;
 
 import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.WrittenRange;
-import io.ottla.storage.log.environment.CacheClock;
 import io.ottla.storage.log.environment.LastWrites;
-import io.ottla.storage.log.environment.LogEnvironment;
 import io.ottla.storage.log.environment.StagedBatches;
 import io.ottla.storage.log.flush.LogFlusher;
+import io.ottla.storage.log.state.LogOffsets;
 import io.ottla.storage.log.state.LogPreloads;
 import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.segment.BackgroundWrite;
 import io.ottla.storage.segment.LogSegment;
@@ -32,6 +32,8 @@ public final class LogWriter {
     private static final int QUICK_PRODUCERS_MAX = 50_000;
 
     private final LogState log;
+    private final Segments segments;
+    private final LogOffsets offsets;
     private final LogFlusher flusher;
     private List<DueRoll> dueRolls = List.of();
 
@@ -52,12 +54,14 @@ public final class LogWriter {
 
     LogWriter(LogState log, LogFlusher flusher) {
         this.log = log;
+        this.segments = log.segments();
+        this.offsets = log.offsets();
         this.flusher = flusher;
     }
 
     /** The segment that gets the next batch, unless that batch rolls the log. */
     LogSegment lastSegment() {
-        return dueRolls.isEmpty() ? log.segments.active() : dueRolls.getLast().next();
+        return dueRolls.isEmpty() ? segments.active() : dueRolls.getLast().next();
     }
 
     /** The unwritten batches of {@link #lastSegment}. */
@@ -79,7 +83,7 @@ public final class LogWriter {
     }
 
     boolean hasManyProducers() {
-        return log.producers.producerCount() > QUICK_PRODUCERS_MAX;
+        return log.producers().producerCount() > QUICK_PRODUCERS_MAX;
     }
 
     boolean awaitsLongRoll() {
@@ -97,7 +101,7 @@ public final class LogWriter {
 
     void add(ByteBuffer batch, long endOffset) {
         if (staged == StagedBatches.NONE) {
-            staged = log.environment.appends().take();
+            staged = log.environment().appends().take();
         }
         staged.add(batch, endOffset);
     }
@@ -105,7 +109,8 @@ public final class LogWriter {
     /** Lets a new segment begin after the staged batches, at {@code baseOffset}. The caller adds its first batch. */
     void rollLater(long baseOffset, long nowMs) {
         staged.copyBorrowed();
-        DueRoll due = new DueRoll(staged, segmentAt(baseOffset, nowMs), log.producers.snapshot());
+        DueRoll due = new DueRoll(
+                staged, log.newSegment(baseOffset, nowMs), log.producers().snapshot());
         dueRolls = Stream.concat(dueRolls.stream(), Stream.of(due)).toList();
         staged = StagedBatches.NONE;
     }
@@ -132,11 +137,11 @@ public final class LogWriter {
             return;
         }
         defers = false;
-        LogSegment active = log.segments.active();
+        LogSegment active = segments.active();
         // The index must have an aborted transaction before readers can see its marker.
         for (int i = 0; i < batches.aborted().size(); i++) {
             active.noteAborted(batches.aborted().get(i));
-            log.noteNamesChanged();
+            log.unflushed().noteNamesChanged();
         }
         active.write(batches.buffers(), batches.count());
         noteWritten(batches, batches.count());
@@ -146,73 +151,68 @@ public final class LogWriter {
     private void noteWritten(StagedBatches batches, int count) throws IOException {
         long endOffset = batches.endOffset(count - 1);
         Invariant.check(
-                endOffset > log.logEndOffset(), "a write moves the log's end forward", endOffset, log.logEndOffset());
-        log.dropLastWrite();
-        LogSegment active = log.segments.active();
+                endOffset > offsets.logEndOffset(),
+                "a write moves the log's end forward",
+                endOffset,
+                offsets.logEndOffset());
+        log.readCache().dropCopy();
+        LogSegment active = segments.active();
         int sizeBefore = active.sizeBytes();
         for (int i = 0; i < count; i++) {
             active.noteAppended(
-                    batches.view(log.environment.appends().written(), i),
+                    batches.view(log.environment().appends().written(), i),
                     log.config().segments().indexIntervalBytes());
         }
         int bytes = active.sizeBytes() - sizeBefore;
-        if (log.wasRead() && bytes <= LastWrites.WRITE_BYTES_MAX) {
-            LastWrites.Copy copy = new LastWrites.Copy(sizeBefore, batches.copyOfFirst(bytes));
-            log.keepLastWrite(active, copy);
+        if (log.readCache().wantsCopy(bytes)) {
+            log.readCache().keepCopy(active, new LastWrites.Copy(sizeBefore, batches.copyOfFirst(bytes)));
         }
-        CacheClock cacheClock = log.environment.cacheClock();
-        cacheClock.passed(bytes);
-        log.cached.noteWritten(log.logEndOffset(), cacheClock.age());
-        long steadyMs = log.environment.steadyMs();
-        log.justUsed.noteWritten(log.logEndOffset(), LogEnvironment.momentAt(steadyMs));
-        log.justChecked.noteWritten(log.logEndOffset(), LogEnvironment.instantAt(steadyMs));
+        log.readCache().noteWritten(offsets.logEndOffset(), bytes);
         if (WrittenRange.completesStep(sizeBefore, active.sizeBytes())) {
-            log.environment.writebacks().offer(log.partition, new SegmentPages(active).writtenSince(sizeBefore));
+            log.environment()
+                    .writebacks()
+                    .offer(log.folder().partition(), new SegmentPages(active).writtenSince(sizeBefore));
         }
         if (LogPreloads.nearsRoll(log.config().segments().bytes(), sizeBefore, active.sizeBytes())) {
-            log.environment.preload(new LogPreloads(log).ofRoll());
+            log.environment().preload(new LogPreloads(log.folder()).ofRoll(active));
         }
-        log.noteWritten(endOffset);
-        log.checkOffsets(flusher.recoveryPoint());
+        offsets.advanceEndTo(endOffset);
+        log.unflushed().noteLogChanged();
         batches.removeFirst(count, bytes);
     }
 
     /** Closes the active segment and starts a new one at {@code baseOffset}. No batch may be staged. */
     public void roll(long baseOffset, long nowMs) throws IOException {
-        if (log.segments.active().baseOffset() == baseOffset) {
+        if (segments.active().baseOffset() == baseOffset) {
             return;
         }
         Invariant.check(staged.isEmpty(), "no batch is staged when the log is rolled");
         Invariant.check(
-                baseOffset >= log.logEndOffset(),
+                baseOffset >= offsets.logEndOffset(),
                 "a segment begins where the last one has ended, or later",
                 baseOffset,
-                log.logEndOffset());
-        log.producers.advanceTo(baseOffset);
-        roll(segmentAt(baseOffset, nowMs), log.producers.snapshot());
+                offsets.logEndOffset());
+        log.producers().advanceTo(baseOffset);
+        roll(log.newSegment(baseOffset, nowMs), log.producers().snapshot());
     }
 
     private void roll(LogSegment next, ProducerSnapshot producers) throws IOException {
-        LogSegment active = log.segments.active();
+        LogSegment active = segments.active();
         active.finish();
         if (flusher.mayRecoverFrom(next.baseOffset())) {
             active.forceIndexes();
         }
         // If the disk is too full for the snapshot or the new segment, the log keeps its old segment.
-        log.snapshots.write(next.baseOffset(), producers);
+        log.snapshots().write(next.baseOffset(), producers);
         next.createFiles();
         noteRolled(next);
-        log.segmentList.afterWrite();
-    }
-
-    private LogSegment segmentAt(long baseOffset, long nowMs) {
-        return LogSegment.withoutFiles(log.environment.files(), log.folder, baseOffset, nowMs, log.drawJitterMs());
+        log.segmentList().afterWrite();
     }
 
     private void noteRolled(LogSegment next) {
-        log.segments.add(next);
-        log.noteNamesChanged();
-        flusher.noteRolled(log.snapshots.path(next.baseOffset()));
+        segments.add(next);
+        log.unflushed().noteNamesChanged();
+        flusher.noteRolled(log.snapshots().path(next.baseOffset()));
     }
 
     private void removeFirstRoll() {
@@ -247,31 +247,31 @@ public final class LogWriter {
     }
 
     private void addBatches(StagedBatches batches, BackgroundWrite write) throws IOException {
-        log.segments.active().writeLater(batches.lend(), batches.aborted(), write);
+        segments.active().writeLater(batches.lend(), batches.aborted(), write);
     }
 
     /** The indexes are always forced, since a flush may move the recovery point to the new segment meanwhile. */
     private void addRoll(DueRoll due, BackgroundWrite write) throws IOException {
-        log.segments.active().finishLater(write);
-        log.snapshots.writeLater(due.next().baseOffset(), due.producers(), write);
+        segments.active().finishLater(write);
+        log.snapshots().writeLater(due.next().baseOffset(), due.producers(), write);
         write.add(due.next()::createFiles, () -> {
             noteRolled(due.next());
             removeFirstRoll();
         });
-        log.segmentList.afterRoll(due.next(), write);
+        log.segmentList().afterRoll(due.next(), write);
     }
 
     /** Waits for the write in the background. Batches that were staged after its beginning stay staged. */
     void awaitBackground() throws IOException {
-        int segmentsBefore = log.segments.count();
+        int segmentsBefore = segments.count();
         background.await();
-        if (log.segments.count() > segmentsBefore) {
-            log.segmentList.afterWrite();
+        if (segments.count() > segmentsBefore) {
+            log.segmentList().afterWrite();
         }
         StagedBatches batches = firstBatches();
         if (batches.lent() > 0) {
             if (!batches.aborted().isEmpty()) {
-                log.noteNamesChanged();
+                log.unflushed().noteNamesChanged();
             }
             noteWritten(batches, batches.lent());
         }
@@ -296,7 +296,7 @@ public final class LogWriter {
 
     private void giveBack(StagedBatches batches) {
         if (batches != StagedBatches.NONE) {
-            log.environment.appends().giveBack(batches);
+            log.environment().appends().giveBack(batches);
         }
     }
 }

@@ -1,7 +1,8 @@
 package io.ottla.storage.log.append;
 
-import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.LogHealth;
 import io.ottla.storage.producer.AppendVerdict;
+import io.ottla.storage.producer.ProducerStateTable;
 import io.ottla.wire.api.ErrorCode;
 import java.util.OptionalLong;
 
@@ -13,11 +14,13 @@ final class ProducerDoubts {
     /** A damaged leader hands over sooner. If it has no successor, writes must go on. */
     static final long HANDOVER_MS = 10_000;
 
-    private final LogState log;
+    private final LogHealth health;
+    private final ProducerStateTable producers;
     private OptionalLong firstDeferredMs = OptionalLong.empty();
 
-    ProducerDoubts(LogState log) {
-        this.log = log;
+    ProducerDoubts(LogHealth health, ProducerStateTable producers) {
+        this.health = health;
+        this.producers = producers;
     }
 
     /** True if the producer should try again. */
@@ -30,9 +33,9 @@ final class ProducerDoubts {
     }
 
     private boolean mayHideLastBatch(long producerId) {
-        long endOffset = log.health.hiddenEndOffset();
+        long endOffset = health.hiddenEndOffset();
         return endOffset > 0
-                && log.producers
+                && producers
                         .producer(producerId)
                         .filter(known -> known.lastOffset() >= endOffset)
                         .isEmpty();

@@ -9,7 +9,9 @@ import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.read.LogReader;
 import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.log.state.LogOffsets;
 import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
@@ -43,6 +45,8 @@ public final class LogCompactor {
     private static final long URGENT_BYTES_MAX = 64 << 20;
 
     private final LogState log;
+    private final Segments segments;
+    private final LogOffsets offsets;
     private final LogFlusher flusher;
     private final LogReader reader;
     private final LogGuard guard;
@@ -59,6 +63,8 @@ public final class LogCompactor {
     public LogCompactor(
             LogState log, LogFlusher flusher, LogReader reader, LogGuard guard, OptionalLong cleanedOffset) {
         this.log = log;
+        this.segments = log.segments();
+        this.offsets = log.offsets();
         this.flusher = flusher;
         this.reader = reader;
         this.guard = guard;
@@ -77,13 +83,13 @@ public final class LogCompactor {
 
     /** Counts the times that segments were replaced since the log was opened. */
     public int swaps() {
-        return log.segments.replacements();
+        return segments.replacements();
     }
 
     /** The size of the segments that hold the offsets up to {@code toOffset}, which is excluded. */
     public long bytesOfSegments(long fromOffset, long toOffset) {
-        return IntStream.rangeClosed(Math.max(0, log.segments.floor(fromOffset)), log.segments.floor(toOffset - 1))
-                .mapToLong(index -> log.segments.get(index).sizeBytes())
+        return IntStream.rangeClosed(Math.max(0, segments.floor(fromOffset)), segments.floor(toOffset - 1))
+                .mapToLong(index -> segments.get(index).sizeBytes())
                 .sum();
     }
 
@@ -111,13 +117,12 @@ public final class LogCompactor {
 
     /** True if the disk is full, and compaction might free it once the active segment is closed. */
     public boolean needsRoll(long nowMs) {
-        return isUrgent(log.segments.active().sizeBytes(), nowMs) && canBegin(nowMs);
+        return isUrgent(segments.active().sizeBytes(), nowMs) && canBegin(nowMs);
     }
 
     private boolean isUrgent(long dirtyBytes, long nowMs) {
-        return log.space.isShort(nowMs)
-                && dirtyBytes
-                        >= Math.clamp(log.segments.sizeBytes() / URGENT_SHARE, URGENT_BYTES_MIN, URGENT_BYTES_MAX);
+        return log.folder().space().isShort(nowMs)
+                && dirtyBytes >= Math.clamp(segments.sizeBytes() / URGENT_SHARE, URGENT_BYTES_MIN, URGENT_BYTES_MAX);
     }
 
     private boolean canBegin(long nowMs) {
@@ -135,12 +140,14 @@ public final class LogCompactor {
         if (isPaused(nowMs)) {
             return Optional.of("room, memory or open files");
         }
-        return log.space.isShort(nowMs) && log.space.roomForCompaction() <= 0 ? Optional.of("room") : Optional.empty();
+        return log.folder().space().isShort(nowMs) && log.folder().space().roomForCompaction() <= 0
+                ? Optional.of("room")
+                : Optional.empty();
     }
 
     /** The part of the log that can be compacted, due or not; empty when the log cannot be compacted now. */
     public Optional<DirtyRange> dirtyRange(long nowMs) {
-        return log.isTruncating()
+        return log.status().isTruncating()
                 ? Optional.empty()
                 : guard.runRepeatable("checking if compaction is due for", () -> findDirtyRange(nowMs));
     }
@@ -150,24 +157,24 @@ public final class LogCompactor {
      * record of a key must stay until the new record is on disk.
      */
     private long limitOffset() {
-        return Math.min(log.heldOffset(), Math.min(guard.lastStableOffset(), flusher.decidedOffset()));
+        return Math.min(offsets.heldOffset(), Math.min(guard.lastStableOffset(), flusher.decidedOffset()));
     }
 
     private Optional<DirtyRange> findDirtyRange(long nowMs) throws IOException {
-        if (log.segments.count() < 2 || !canBegin(nowMs)) {
+        if (segments.count() < 2 || !canBegin(nowMs)) {
             return Optional.empty();
         }
-        long expiryMs = log.environment.expiryMs(nowMs);
+        long expiryMs = log.environment().expiryMs(nowMs);
         long minLagMs = log.config().compaction().minLagMs();
         long youngOffset = minLagMs > 0 ? log.marks().arrivals().firstOffsetSince(expiryMs - minLagMs) : Long.MAX_VALUE;
         return Optional.of(DirtyRange.of(
-                log.segments.view(),
+                segments.view(),
                 new DirtyRange.Bounds(
-                        log.logStartOffset(),
+                        offsets.logStartOffset(),
                         Math.min(limitOffset(), youngOffset),
-                        log.logEndOffset(),
+                        offsets.logEndOffset(),
                         cleanedOffset,
-                        log.segments.sizeBytes()),
+                        segments.sizeBytes()),
                 log.config().compaction(),
                 expiryMs));
     }
@@ -178,21 +185,23 @@ public final class LogCompactor {
     }
 
     private boolean isRewritten() {
-        return log.health.isRepairRunning()
-                || (log.health.isRepairable() && log.health.rebuild().isPresent());
+        return log.health().isRepairRunning()
+                || (log.health().isRepairable() && log.health().rebuild().isPresent());
     }
 
     private boolean needsRoomForRepair(long nowMs) {
-        return !isRewritten() && !damagedSegments().isEmpty() && log.space.isShort(nowMs);
+        return !isRewritten()
+                && !damagedSegments().isEmpty()
+                && log.folder().space().isShort(nowMs);
     }
 
     /** The base offset and the end of each segment that awaits its repair. */
     private NavigableMap<Long, Long> damagedSegments() {
         NavigableMap<Long, Long> damaged = new TreeMap<>();
-        for (OffsetRange range : log.health.isRepairable() ? log.health.damage() : List.<OffsetRange>of()) {
-            int last = log.segments.floor(range.toOffset() - 1);
-            for (int i = Math.max(0, log.segments.floor(range.fromOffset())); i <= Math.max(0, last); i++) {
-                damaged.put(log.segments.get(i).baseOffset(), log.endOfSegment(i));
+        for (OffsetRange range : log.health().isRepairable() ? log.health().damage() : List.<OffsetRange>of()) {
+            int last = segments.floor(range.toOffset() - 1);
+            for (int i = Math.max(0, segments.floor(range.fromOffset())); i <= Math.max(0, last); i++) {
+                damaged.put(segments.get(i).baseOffset(), offsets.endOfSegment(i));
             }
         }
         return damaged;
@@ -214,40 +223,42 @@ public final class LogCompactor {
     }
 
     public LogMarks marks() {
-        return new LogMarks(log, guard, this);
+        return new LogMarks(log.folder(), offsets, log.health(), log.markFiles(), guard, this);
     }
 
     /** Begins to compact a range. The task runs step by step on another thread. {@link #take} applies each result. */
     public CompactionTask begin(DirtyRange range, Compaction.Tools tools, long nowMs) {
-        return begin(range, tools, log.space::roomForCompaction, nowMs);
+        return begin(range, tools, log.folder().space()::roomForCompaction, nowMs);
     }
 
     /** @param roomBytes tells the task how much more its files may take */
     public CompactionTask begin(DirtyRange range, Compaction.Tools tools, LongSupplier roomBytes, long nowMs) {
         return guard.runRepeatable(
-                "compacting", () -> createTask(range, tools, roomBytes, nowMs, log.environment.expiryMs(nowMs)));
+                "compacting",
+                () -> createTask(
+                        range, tools, roomBytes, nowMs, log.environment().expiryMs(nowMs)));
     }
 
     /** Like {@link #begin}, but acts as if it were {@code timeMs}, whatever the clocks say. */
     public CompactionTask beginAsOf(DirtyRange range, Compaction.Tools tools, long timeMs) {
         hold = new TombstoneHold(hold.copiedOffset(), hold.lackedOffset(), 0);
         return guard.runRepeatable(
-                "compacting", () -> createTask(range, tools, log.space::roomForCompaction, timeMs, timeMs));
+                "compacting", () -> createTask(range, tools, log.folder().space()::roomForCompaction, timeMs, timeMs));
     }
 
     private CompactionTask createTask(
             DirtyRange range, Compaction.Tools tools, LongSupplier roomBytes, long nowMs, long expiryMs) {
-        List<LogSegment> all = log.segments.view();
+        List<LogSegment> all = segments.view();
         List<SegmentFacts> facts = all.stream().map(LogSegment::facts).toList();
-        List<LogSegment> segments = all.subList(0, log.segments.floor(range.firstUncleanableOffset() - 1) + 1);
+        List<LogSegment> cleanable = all.subList(0, segments.floor(range.firstUncleanableOffset() - 1) + 1);
         Compaction.Plan plan = new Compaction.Plan(
-                log.folder,
-                facts.subList(0, segments.size()),
+                log.folder().path(),
+                facts.subList(0, cleanable.size()),
                 range,
-                log.logStartOffset(),
-                log.highWatermark(),
+                offsets.logStartOffset(),
+                offsets.highWatermark(),
                 facts.stream().filter(segment -> segment.abortedEntries() > 0).toList(),
-                new LastRecords(log.producers.snapshot()),
+                new LastRecords(log.producers().snapshot()),
                 new Compaction.Rules(
                         log.config().compaction().deleteRetentionMs(),
                         log.config().segments().bytes(),
@@ -259,9 +270,10 @@ public final class LogCompactor {
                 roomBytes,
                 damagedSegments());
         begunMs = nowMs;
-        plannedDamage = log.health.damage();
-        Compaction compaction = new Compaction(plan, tools, log.environment.random());
-        running = new CompactionTask(log.logDir(), log.partition.toString(), compaction, segments);
+        plannedDamage = log.health().damage();
+        Compaction compaction = new Compaction(plan, tools, log.environment().random());
+        running = new CompactionTask(
+                log.folder().logDir(), log.folder().partition().toString(), compaction, cleanable);
         return running;
     }
 
@@ -279,13 +291,17 @@ public final class LogCompactor {
             case CompactionTask.Step.Done done -> {
                 if (!task.isCancelled()) {
                     cleanedOffset = OptionalLong.of(done.cleanedOffset());
-                    LOG.info("Compacted {} up to offset {}: {}", log.partition, done.cleanedOffset(), done.count());
+                    LOG.info(
+                            "Compacted {} up to offset {}: {}",
+                            log.folder().partition(),
+                            done.cleanedOffset(),
+                            done.count());
                 }
             }
             case CompactionTask.Step.Cancelled cancelled ->
                 LOG.info(
                         "Cancelled the compaction of {}: the log has changed or is being moved, the disk is full, or the broker stops",
-                        log.partition);
+                        log.folder().partition());
             case CompactionTask.Step.Full full -> pause(full.full(), nowMs);
             case CompactionTask.Step.Damaged damaged -> {
                 // On a full disk, the next attempt passes over the known damage.
@@ -294,7 +310,7 @@ public final class LogCompactor {
                 uncleanable = true;
                 LOG.error(
                         "{} is damaged and will not be compacted until it is repaired, or until a restart: {}",
-                        log.partition,
+                        log.folder().partition(),
                         damaged.damage().getMessage(),
                         damaged.damage() instanceof CorruptLogException ? null : damaged.damage());
             }
@@ -321,7 +337,7 @@ public final class LogCompactor {
         pausedMs = nowMs;
         LOG.warn(
                 "Could not compact {} for lack of disk space, memory or open files. Trying again in {} ms: {}",
-                log.partition,
+                log.folder().partition(),
                 pauseMs(),
                 shortage.getMessage());
     }
@@ -378,15 +394,15 @@ public final class LogCompactor {
         if (task.isCancelled()
                 || running != task
                 || isRewritten()
-                || (awaitsRepair() && !plannedDamage.equals(log.health.damage()))) {
+                || (awaitsRepair() && !plannedDamage.equals(log.health().damage()))) {
             return false;
         }
         for (SegmentFacts replaced : group.replaced()) {
-            int index = log.segments.floor(replaced.baseOffset());
+            int index = segments.floor(replaced.baseOffset());
             if (index < 0
-                    || index >= log.segments.count() - 1
-                    || !task.covers(log.segments.get(index))
-                    || log.segments.get(index).sizeBytes() != replaced.sizeBytes()) {
+                    || index >= segments.count() - 1
+                    || !task.covers(segments.get(index))
+                    || segments.get(index).sizeBytes() != replaced.sizeBytes()) {
                 return false;
             }
         }

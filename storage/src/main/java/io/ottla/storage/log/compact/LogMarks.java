@@ -5,9 +5,12 @@ import static io.ottla.storage.log.state.Mark.ONCE_CLEANED;
 import static io.ottla.storage.log.state.Mark.REMOVED;
 
 import io.ottla.storage.log.CompactionMarks;
+import io.ottla.storage.log.state.LogFolder;
 import io.ottla.storage.log.state.LogGuard;
-import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.LogHealth;
+import io.ottla.storage.log.state.LogOffsets;
 import io.ottla.storage.log.state.Mark;
+import io.ottla.storage.log.state.MarkFiles;
 import java.io.IOException;
 import java.util.List;
 
@@ -16,12 +19,24 @@ import java.util.List;
  * call, on the log's thread.
  */
 public final class LogMarks {
-    private final LogState log;
+    private final LogFolder folder;
+    private final LogOffsets offsets;
+    private final LogHealth health;
+    private final MarkFiles markFiles;
     private final LogGuard guard;
     private final LogCompactor compactor;
 
-    LogMarks(LogState log, LogGuard guard, LogCompactor compactor) {
-        this.log = log;
+    LogMarks(
+            LogFolder folder,
+            LogOffsets offsets,
+            LogHealth health,
+            MarkFiles markFiles,
+            LogGuard guard,
+            LogCompactor compactor) {
+        this.folder = folder;
+        this.offsets = offsets;
+        this.health = health;
+        this.markFiles = markFiles;
         this.guard = guard;
         this.compactor = compactor;
     }
@@ -29,7 +44,7 @@ public final class LogMarks {
     public CompactionMarks get() {
         long ownOffset = compactor.cleanedOffset().orElse(0);
         return new CompactionMarks(
-                offset(REMOVED), Math.max(offset(CLEANED), ownOffset <= log.logEndOffset() ? ownOffset : 0));
+                offset(REMOVED), Math.max(offset(CLEANED), ownOffset <= offsets.logEndOffset() ? ownOffset : 0));
     }
 
     /** Notes that the log gets records from one that may lack tombstones or markers below {@code offset}. */
@@ -67,8 +82,8 @@ public final class LogMarks {
 
     /** Notes that the next records at the log's end come from a log with this cleaned offset. */
     public void beforeCopy(long cleanedOffset) {
-        long endOffset = log.logEndOffset();
-        if (endOffset == log.logStartOffset() && cleanedOffset > Math.max(endOffset, offset(CLEANED))) {
+        long endOffset = offsets.logEndOffset();
+        if (endOffset == offsets.logStartOffset() && cleanedOffset > Math.max(endOffset, offset(CLEANED))) {
             store(CLEANED, cleanedOffset);
         } else {
             lowerCleaned(Math.max(cleanedOffset, endOffset));
@@ -91,7 +106,7 @@ public final class LogMarks {
     /** Passes the marks on to this log's copy in another data folder. */
     public void copyTo(LogMarks copy) {
         for (Mark mark : List.of(REMOVED, CLEANED, ONCE_CLEANED)) {
-            if (log.marks().has(mark) || offset(mark) > 0) {
+            if (markFiles.get().has(mark) || offset(mark) > 0) {
                 copy.store(mark, offset(mark));
             }
         }
@@ -100,26 +115,26 @@ public final class LogMarks {
     /** Stores the mark even if it is 0, since a start would otherwise take the cleaned offset. That serves a lone log. */
     void beforeSwap(long removedOffset) throws IOException {
         long offset = Math.max(removedOffset, offset(REMOVED));
-        if (log.marks().has(REMOVED) || log.health.isRepairable()) {
-            log.markFiles.store(REMOVED, offset);
+        if (markFiles.get().has(REMOVED) || health.isRepairable()) {
+            markFiles.store(REMOVED, offset);
         } else {
-            log.markFiles.noteUnstored(offset);
+            markFiles.noteUnstored(offset);
         }
     }
 
     private long offset(Mark mark) {
-        return log.marks().offset(mark);
+        return markFiles.get().offset(mark);
     }
 
     private void store(Mark mark, long offset) {
-        guard.change("marking the compaction of", () -> log.markFiles.store(mark, offset));
+        guard.change("marking the compaction of", () -> markFiles.store(mark, offset));
     }
 
     /** The folder of a deleted topic may be gone before its log is closed. */
     private void force() {
         guard.change("marking the compaction of", () -> {
-            if (log.environment.disk().exists(log.folder)) {
-                log.environment.disk().forceDirectory(log.folder);
+            if (folder.disk().exists(folder.path())) {
+                folder.forceNames();
             }
         });
     }

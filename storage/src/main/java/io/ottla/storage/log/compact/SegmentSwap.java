@@ -56,14 +56,15 @@ public final class SegmentSwap {
      * @return the shortage that has prevented it. The old segments then stay in use, and the new one is deleted
      */
     public Optional<ShortageException> replace(int count, long nowMs) throws IOException {
-        int first = log.segments.floor(written.baseOffset());
+        int first = log.segments().floor(written.baseOffset());
         List<LogSegment> old = IntStream.range(first, first + count)
-                .mapToObj(log.segments::get)
+                .mapToObj(log.segments()::get)
                 .toList();
         long endOffset;
         try {
             flusher.leaveJournal(old.getLast().baseOffset());
-            endOffset = SegmentEnd.ofCleaned(log.environment.files(), log.folder, written);
+            endOffset =
+                    SegmentEnd.ofCleaned(log.environment().files(), log.folder().path(), written);
             rename(Stage.CLEANED, Stage.SWAP);
         } catch (ShortageException shortage) {
             // These go before the .cleaned files, without which a restart would take them for complete.
@@ -71,10 +72,10 @@ public final class SegmentSwap {
             discard();
             return Optional.of(shortage);
         }
-        log.segmentList.beforeSwap(written, endOffset, log.endOfSegment(first + count - 1));
-        if (log.space.isShort(nowMs)) {
+        log.segmentList().beforeSwap(written, endOffset, log.offsets().endOfSegment(first + count - 1));
+        if (log.folder().space().isShort(nowMs)) {
             // A full disk may have no room for the names of step 2, and the old files are then deleted at once.
-            log.segmentList.force();
+            log.segmentList().force();
         }
         finish(first, old, nowMs);
         return Optional.empty();
@@ -90,21 +91,25 @@ public final class SegmentSwap {
         for (LogSegment segment : old) {
             deleted.addAll(segment.markDeleted());
             if (segment.baseOffset() != written.baseOffset()) {
-                deleted.addAll(log.snapshots.markDeleted(segment.baseOffset()));
+                deleted.addAll(log.snapshots().markDeleted(segment.baseOffset()));
             }
         }
-        log.environment.deletions().add(log.logDir(), deleted, nowMs, deleteDelayMs(nowMs));
+        log.folder().deleteLater(deleted, nowMs, deleteDelayMs(nowMs));
         rename(Stage.SWAP, Stage.LIVE);
         LogSegment replacement = new LogSegment(
-                log.environment.files(), log.folder, written, old.getLast().createdMs(), 0);
-        log.segments.replace(first, old.size(), replacement);
-        log.noteNamesChanged();
+                log.environment().files(),
+                log.folder().path(),
+                written,
+                old.getLast().createdMs(),
+                0);
+        log.segments().replace(first, old.size(), replacement);
+        log.unflushed().noteNamesChanged();
         reader.forget();
     }
 
     /** Many compactions fit into {@code file.delete.delay.ms}, and could fill the disk. Readers keep their files open. */
     private long deleteDelayMs(long nowMs) {
-        return log.space.hasRoomFor(AMPLE_ROOM_LOGS * log.segments.sizeBytes(), nowMs)
+        return log.folder().space().hasRoomFor(AMPLE_ROOM_LOGS * log.segments().sizeBytes(), nowMs)
                 ? log.config().fileDeleteDelayMs()
                 : 0;
     }
@@ -112,18 +117,18 @@ public final class SegmentSwap {
     private void rename(Stage from, Stage to) throws IOException {
         for (Kind kind : FILES) {
             if (kind != Kind.TRANSACTION_INDEX || written.abortedEntries() > 0) {
-                log.withRoom(() -> log.environment.disk().rename(path(kind, from), path(kind, to)));
+                log.withRoom(() -> log.folder().disk().rename(path(kind, from), path(kind, to)));
             }
         }
     }
 
     private void delete(Stage stage) throws IOException {
         for (Kind kind : FILES) {
-            log.environment.disk().delete(path(kind, stage));
+            log.folder().disk().delete(path(kind, stage));
         }
     }
 
     private Path path(Kind kind, Stage stage) {
-        return log.folder.resolve(SegmentFileName.of(written.baseOffset(), kind, stage));
+        return log.folder().resolve(SegmentFileName.of(written.baseOffset(), kind, stage));
     }
 }

@@ -1,18 +1,24 @@
 package io.ottla.storage.log.cut;
 
 import io.ottla.storage.log.GapSource;
+import io.ottla.storage.log.state.LogEpochs;
 import io.ottla.storage.log.state.LogGuard;
-import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.LogOffsets;
 import io.ottla.storage.log.state.Mark;
+import io.ottla.storage.log.state.MarkFiles;
 import java.util.Optional;
 
 /** Keeps the {@link GapSource} of a follower's log, until the log is emptied. Used by the log's thread. */
 public final class CopiedGaps {
-    private final LogState log;
+    private final LogOffsets offsets;
+    private final LogEpochs epochs;
+    private final MarkFiles markFiles;
     private final LogGuard guard;
 
-    CopiedGaps(LogState log, LogGuard guard) {
-        this.log = log;
+    CopiedGaps(LogOffsets offsets, LogEpochs epochs, MarkFiles markFiles, LogGuard guard) {
+        this.offsets = offsets;
+        this.epochs = epochs;
+        this.markFiles = markFiles;
         this.guard = guard;
     }
 
@@ -21,18 +27,18 @@ public final class CopiedGaps {
      * as under a broker that does not know the mark.
      */
     public Optional<GapSource> source() {
-        return log.marks()
+        return markFiles
+                .get()
                 .numbers(Mark.GAP_SOURCE)
                 .map(numbers -> new GapSource(numbers.get(0), Math.clamp(numbers.get(1), 0, Integer.MAX_VALUE)))
-                .filter(source -> log.epochs
-                                .at(Math.min(source.highWatermark(), log.logEndOffset()) - 1)
+                .filter(source -> epochs.at(Math.min(source.highWatermark(), offsets.logEndOffset()) - 1)
                                 .orElse(-1)
                         <= source.leaderEpoch());
     }
 
     /** The source, while the log still lacks records that may have replaced those in its gaps. */
     public Optional<GapSource> unfinishedSource() {
-        return source().filter(source -> log.logEndOffset() < source.highWatermark());
+        return source().filter(source -> offsets.logEndOffset() < source.highWatermark());
     }
 
     /** Stores the source of a gap. Call it before the batch after the gap is staged. */
@@ -41,10 +47,10 @@ public final class CopiedGaps {
         long highWatermark = Math.max(
                 source.highWatermark(), source().map(GapSource::highWatermark).orElse(0L));
         long epoch = source.leaderEpoch();
-        guard.change("marking a gap in", () -> log.markFiles.store(Mark.GAP_SOURCE, highWatermark, epoch));
+        guard.change("marking a gap in", () -> markFiles.store(Mark.GAP_SOURCE, highWatermark, epoch));
     }
 
     public void forget() {
-        guard.change("unmarking the gaps in", () -> log.markFiles.store(Mark.GAP_SOURCE));
+        guard.change("unmarking the gaps in", () -> markFiles.store(Mark.GAP_SOURCE));
     }
 }

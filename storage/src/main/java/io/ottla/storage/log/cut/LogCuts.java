@@ -8,9 +8,11 @@ import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.compact.LogCompactor;
 import io.ottla.storage.log.read.ColdReads;
 import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.log.state.LogOffsets;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.ReplayTask;
+import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.log.state.TruncationSteps;
 import io.ottla.storage.segment.BackgroundWrite;
 import io.ottla.storage.segment.BatchPlace;
@@ -48,6 +50,8 @@ public final class LogCuts {
 
     private final LogCutter cutter;
     private final LogState log;
+    private final Segments segments;
+    private final LogOffsets offsets;
     private final LogGuard guard;
     private final LogCompactor compactor;
     private final ColdReads coldReads;
@@ -55,18 +59,20 @@ public final class LogCuts {
     public LogCuts(LogCutter cutter, ColdReads coldReads) {
         this.cutter = cutter;
         this.log = cutter.log;
+        this.segments = log.segments();
+        this.offsets = log.offsets();
         this.guard = cutter.guard;
         this.compactor = cutter.compactor;
         this.coldReads = coldReads;
     }
 
     public CopiedGaps gaps() {
-        return new CopiedGaps(log, guard);
+        return new CopiedGaps(offsets, log.epochs(), log.markFiles(), guard);
     }
 
     /** The files of earlier cuts. The list is immutable. */
     public List<CutFile> files() {
-        return log.cutFiles();
+        return log.cutFiles().all();
     }
 
     /**
@@ -74,13 +80,13 @@ public final class LogCuts {
      * the last batches of each segment. In a compacted log, a gap tells nothing.
      */
     public long firstMissingOffset() {
-        for (int i = 0; !compactor.isCompacted() && i < log.segments.count() - 1; i++) {
-            long end = Math.max(log.logStartOffset(), readableEndOf(log.segments.get(i)));
-            if (end < log.endOfSegment(i)) {
+        for (int i = 0; !compactor.isCompacted() && i < segments.count() - 1; i++) {
+            long end = Math.max(offsets.logStartOffset(), readableEndOf(segments.get(i)));
+            if (end < offsets.endOfSegment(i)) {
                 return end;
             }
         }
-        return log.logEndOffset();
+        return offsets.logEndOffset();
     }
 
     private long readableEndOf(LogSegment segment) {
@@ -105,23 +111,25 @@ public final class LogCuts {
         }
         if (isCompactedBeyond(offset)) {
             // The log of a reversal has no leader to rebuild it from, so it is copied whole.
-            return reason == CutFile.Reason.REVERSED ? Math.min(offset, log.logStartOffset()) : startOfRepair(offset);
+            return reason == CutFile.Reason.REVERSED
+                    ? Math.min(offset, offsets.logStartOffset())
+                    : startOfRepair(offset);
         }
         long startOffset = startOfGap(offset);
-        LogSegment segment = log.segments.get(Math.max(0, log.segments.floor(startOffset)));
+        LogSegment segment = segments.get(Math.max(0, segments.floor(startOffset)));
         if (startOffset > segment.baseOffset() && segment.isRemoved()) {
             throw new CorruptLogException(new Damage(
                     segment.baseOffset(),
                     Damage.SEGMENT_END,
-                    "Segment " + segment.baseOffset() + " in " + log.folder + " was removed"));
+                    "Segment " + segment.baseOffset() + " in " + log.folder().path() + " was removed"));
         }
         return startOffset;
     }
 
     /** The last offset up to {@code offset} at which a damaged log can be truncated. */
     private long startOfRepair(long offset) throws IOException {
-        LogSegment segment = log.segments.get(Math.max(0, log.segments.floor(offset)));
-        long segmentStartOffset = Math.max(segment.baseOffset(), log.logStartOffset());
+        LogSegment segment = segments.get(Math.max(0, segments.floor(offset)));
+        long segmentStartOffset = Math.max(segment.baseOffset(), offsets.logStartOffset());
         if (segment.isRemoved()) {
             return segmentStartOffset;
         }
@@ -134,7 +142,7 @@ public final class LogCuts {
             // A damaged header hides the position, but that of the last sound batch is known.
             long soundOffset =
                     segment.headerBefore(offset).map(RecordBatch::baseOffset).orElse(segment.baseOffset());
-            return Math.max(soundOffset, log.logStartOffset());
+            return Math.max(soundOffset, offsets.logStartOffset());
         }
     }
 
@@ -144,7 +152,7 @@ public final class LogCuts {
      */
     private boolean isCompactedBeyond(long offset) {
         return compactor.cleanedOffset().orElse(offset) > offset
-                || (compactor.isCompacted() && offset < log.highWatermark())
+                || (compactor.isCompacted() && offset < offsets.highWatermark())
                 || gaps().source()
                         .filter(source -> offset < source.highWatermark())
                         .isPresent();
@@ -155,8 +163,8 @@ public final class LogCuts {
      * with offsets that have no records, and the follower might never fetch them.
      */
     private long startOfGap(long offset) throws IOException {
-        LogSegment segment = log.segments.get(Math.max(0, log.segments.floor(offset)));
-        long floor = Math.max(segment.baseOffset(), log.logStartOffset());
+        LogSegment segment = segments.get(Math.max(0, segments.floor(offset)));
+        long floor = Math.max(segment.baseOffset(), offsets.logStartOffset());
         Optional<BatchPlace> next =
                 compactor.isCompacted() || offset <= floor ? Optional.empty() : segment.find(offset - 1);
         if (next.isEmpty() || next.get().lastOffset() < offset) {
@@ -173,55 +181,56 @@ public final class LogCuts {
         // The time makes the names unique, even if the clock was set back.
         long cutMs = files().stream().mapToLong(file -> file.cutMs() + 1).reduce(nowMs, Math::max);
         boolean isWhole = removesAll(offset, reason);
-        int committedEpoch = log.epochs
-                .at(log.highWatermark() - 1)
-                .orElse(log.epochs.latest().orElse(0));
+        int committedEpoch = log.epochs()
+                .at(offsets.highWatermark() - 1)
+                .orElse(log.epochs().latest().orElse(0));
         List<CutTask.Piece> pieces = new ArrayList<>();
-        for (int i = isWhole ? 0 : log.segments.floor(offset); i < log.segments.count(); i++) {
-            LogSegment segment = log.segments.get(i);
+        for (int i = isWhole ? 0 : segments.floor(offset); i < segments.count(); i++) {
+            LogSegment segment = segments.get(i);
             long from = isWhole ? segment.baseOffset() : Math.max(offset, segment.baseOffset());
             int position = from == segment.baseOffset() ? 0 : segment.positionOf(from);
-            CutFile file = new CutFile(from, cutMs, log.endOfSegment(i), log.highWatermark(), committedEpoch, reason);
+            CutFile file =
+                    new CutFile(from, cutMs, offsets.endOfSegment(i), offsets.highWatermark(), committedEpoch, reason);
             if (file.offsets() > 0) {
                 pieces.add(new CutTask.Piece(segment.baseOffset(), position, segment.sizeBytes(), file));
             }
         }
         return new CutTask(
-                log.folder,
+                log.folder().path(),
                 offset,
                 reason,
-                losesValues && !isWhole && offset > log.logStartOffset(),
+                losesValues && !isWhole && offset > offsets.logStartOffset(),
                 pieces,
                 coldReads.rewrites(),
                 isWhole ? Optional.empty() : ReplayTask.before(offset, log, nowMs));
     }
 
     private boolean removesAll(long offset, CutFile.Reason reason) {
-        return offset < log.segments.first().baseOffset()
-                || (reason == CutFile.Reason.REPAIR && offset <= log.localStartOffset());
+        return offset < segments.first().baseOffset()
+                || (reason == CutFile.Reason.REPAIR && offset <= offsets.localStartOffset());
     }
 
     /** False if the log has changed since the task began. The caller then calls {@link #cancel}. */
     public boolean isCurrent(CutTask task) {
         List<CutTask.Piece> pieces = task.pieces();
         long endOffset = pieces.isEmpty()
-                ? log.segments.first().baseOffset()
+                ? segments.first().baseOffset()
                 : pieces.getLast().file().endOffset();
-        return task.folder().equals(log.folder)
+        return task.folder().equals(log.folder().path())
                 && task.rewrites() == coldReads.rewrites()
                 && cutter.appender.isEmpty()
-                && endOffset == log.logEndOffset()
+                && endOffset == offsets.logEndOffset()
                 && pieces.stream()
-                        .allMatch(piece ->
-                                piece.baseOffset() >= log.segments.first().baseOffset());
+                        .allMatch(
+                                piece -> piece.baseOffset() >= segments.first().baseOffset());
     }
 
     /** Cuts the log after the task has run. The caller must store the recovery point before it appends again. */
     public void finish(CutTask task, long nowMs) {
         Invariant.check(isCurrent(task), "a cut removes only the records that it has kept");
-        LogGuard.Change keeping = () -> keep(task, log.truncationSteps(nowMs));
+        LogGuard.Change keeping = () -> keep(task, log.status().truncationSteps(nowMs));
         if (removesAll(task.offset(), task.reason())) {
-            cutter.beginRestart(keeping, Math.min(task.offset(), log.logStartOffset()), nowMs);
+            cutter.beginRestart(keeping, Math.min(task.offset(), offsets.logStartOffset()), nowMs);
         } else {
             cutter.beginTruncation(keeping, task.offset(), task.replay(), nowMs);
         }
@@ -245,7 +254,7 @@ public final class LogCuts {
 
     /** True until the files have followed the last truncation. */
     public boolean isUnderWay() {
-        return log.isTruncating();
+        return log.status().isTruncating();
     }
 
     /**
@@ -273,7 +282,7 @@ public final class LogCuts {
         for (CutTask.Piece piece : task.pieces().reversed()) {
             steps.change(() -> keep(task, piece));
             if (piece.isWholeSegment() && piece.baseOffset() <= task.offset()) {
-                LogSegment emptied = log.segments.get(log.segments.floor(piece.baseOffset()));
+                LogSegment emptied = segments.get(segments.floor(piece.baseOffset()));
                 emptied.forgetBatches();
                 steps.change(() -> log.withRoom(emptied::beginAnew));
             }
@@ -283,15 +292,15 @@ public final class LogCuts {
 
     /** The remaining records stay until the leader's have replaced them, since a damaged leader may need them for its repair. */
     private void beginRebuild(long endOffset, TruncationSteps steps) {
-        Rebuild rebuild = Rebuild.ofSkippedValues(log.logStartOffset(), endOffset);
-        log.health.noteRebuild(Optional.of(rebuild));
-        steps.change(() -> log.withRoom(() -> log.markFiles.store(rebuild)));
+        Rebuild rebuild = Rebuild.ofSkippedValues(offsets.logStartOffset(), endOffset);
+        log.health().noteRebuild(Optional.of(rebuild));
+        steps.change(() -> log.withRoom(() -> log.markFiles().store(rebuild)));
         cutter.truncation.forceNames(steps);
-        steps.change(() -> log.markFiles.store(Mark.GAP_SOURCE));
+        steps.change(() -> log.markFiles().store(Mark.GAP_SOURCE));
     }
 
     private void keep(CutTask task, CutTask.Piece piece) throws IOException {
-        Disk disk = log.environment.disk();
+        Disk disk = log.folder().disk();
         Path source = piece.isWholeSegment() ? task.segmentOf(piece) : task.copyOf(piece);
         if (!piece.isWholeSegment() || disk.exists(source)) {
             log.withRoom(() -> rename(source, piece.file()));
@@ -299,8 +308,8 @@ public final class LogCuts {
     }
 
     private void rename(Path source, CutFile file) throws IOException {
-        log.environment.disk().rename(source, log.folder.resolve(file.name()));
-        log.addCutFile(file);
+        log.folder().disk().rename(source, log.folder().resolve(file.name()));
+        log.cutFiles().add(file);
     }
 
     /** Deletes the copy that a task has made, and leaves the log as it is. */
@@ -333,7 +342,7 @@ public final class LogCuts {
      * have the only values of keys that the copy has skipped. A damaged log still awaits its repair.
      */
     public void giveUpCopy() {
-        if (!log.health.isDamaged()) {
+        if (!log.health().isDamaged()) {
             repairFiles().forEach(this::keepAsDiverged);
         }
         gaps().forget();
@@ -350,16 +359,16 @@ public final class LogCuts {
     /** Two logs that have the same leader epoch at an offset are equal up to that offset. */
     private boolean hasCommittedRecordsOf(CutFile file) {
         long last = file.highWatermark() - 1;
-        if (last < log.logStartOffset() || last >= log.logEndOffset()) {
-            return last < log.logStartOffset();
+        if (last < offsets.logStartOffset() || last >= offsets.logEndOffset()) {
+            return last < offsets.logStartOffset();
         }
-        int epoch = log.epochs.at(last).orElse(-1);
+        int epoch = log.epochs().at(last).orElse(-1);
         // A copy never learns of an epoch whose batches were all removed by compaction.
         return epoch == file.committedEpoch() || (epoch < file.committedEpoch() && !hasBatchWith(last));
     }
 
     private boolean hasBatchWith(long offset) {
-        LogSegment segment = log.segments.get(Math.max(0, log.segments.floor(offset)));
+        LogSegment segment = segments.get(Math.max(0, segments.floor(offset)));
         return guard.runRepeatable("reading", () -> segment.find(offset))
                 .filter(batch -> batch.baseOffset() <= offset)
                 .isPresent();
@@ -367,15 +376,15 @@ public final class LogCuts {
 
     private void keepAsDiverged(CutFile file) {
         CutFile diverged = file.with(CutFile.Reason.DIVERGED);
-        Path path = log.folder.resolve(file.name());
+        Path path = log.folder().resolve(file.name());
         guard.runRepeatable("renaming", () -> {
             // An operator may have removed the file.
-            if (log.environment.disk().exists(path)) {
+            if (log.folder().disk().exists(path)) {
                 rename(path, diverged);
             }
             return null;
         });
-        log.forgetCutFile(file);
+        log.cutFiles().forget(file);
     }
 
     private static boolean isOfRepair(CutFile file) {
@@ -385,23 +394,23 @@ public final class LogCuts {
     /** Deletes the files whose time is over, and forgets those that an operator has removed. */
     void expire(long nowMs) {
         for (CutFile file : files()) {
-            Path path = log.folder.resolve(file.name());
-            if (file.isExpired(log.config(), log.logStartOffset(), log.environment.expiryMs(nowMs))) {
+            Path path = log.folder().resolve(file.name());
+            if (file.isExpired(
+                    log.config(), offsets.logStartOffset(), log.environment().expiryMs(nowMs))) {
                 LOG.info("Deleting {}: the time to keep its records is over", path);
                 delete(file, nowMs);
-            } else if (!guard.runRepeatable(
-                    "reading", () -> log.environment.disk().exists(path))) {
-                log.forgetCutFile(file);
+            } else if (!guard.runRepeatable("reading", () -> log.folder().disk().exists(path))) {
+                log.cutFiles().forget(file);
             }
         }
     }
 
     private void delete(CutFile file, long nowMs) {
-        delete(log.folder.resolve(file.name()), nowMs);
-        log.forgetCutFile(file);
+        delete(log.folder().resolve(file.name()), nowMs);
+        log.cutFiles().forget(file);
     }
 
     private void delete(Path path, long nowMs) {
-        log.environment.deletions().add(log.logDir(), List.of(path), nowMs, 0);
+        log.folder().deleteLater(List.of(path), nowMs, 0);
     }
 }

@@ -50,13 +50,13 @@ public final class LogCutter {
             keeping.run();
             reader.forget();
             compactor.noteTruncated(offset);
-            if (offset < log.logEndOffset()) {
+            if (offset < log.offsets().logEndOffset()) {
                 truncation.truncateTo(offset, replay, nowMs);
             } else {
                 // Forgets an epoch in which this broker became leader, but appended nothing.
-                log.epochs.endAt(log.logEndOffset());
+                log.epochs().endAt(log.offsets().logEndOffset());
             }
-            appender.restartAt(log.logEndOffset());
+            appender.restartAt(log.offsets().logEndOffset());
             return null;
         });
     }

@@ -4,12 +4,13 @@ import io.ottla.storage.disk.Preload;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.TierConfig;
 import io.ottla.storage.log.append.LogAppender;
-import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.read.ColdReads;
 import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.log.state.LogOffsets;
 import io.ottla.storage.log.state.LogPreloads;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.ProducerReplay;
+import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.retention.Retention;
 import io.ottla.storage.segment.CorruptLogException;
@@ -34,9 +35,10 @@ public final class LogRetention {
 
     private final LogCutter cutter;
     private final LogState log;
+    private final Segments segments;
+    private final LogOffsets offsets;
     private final LogGuard guard;
     private final LogAppender appender;
-    private final LogFlusher flusher;
     private final LogTruncation truncation;
     private final ColdReads coldReads;
     private boolean isStepFull;
@@ -46,12 +48,13 @@ public final class LogRetention {
         int count() throws IOException;
     }
 
-    public LogRetention(LogCutter cutter, LogFlusher flusher, ColdReads coldReads) {
+    public LogRetention(LogCutter cutter, ColdReads coldReads) {
         this.cutter = cutter;
         this.log = cutter.log;
+        this.segments = log.segments();
+        this.offsets = log.offsets();
         this.guard = cutter.guard;
         this.appender = cutter.appender;
-        this.flusher = flusher;
         this.truncation = cutter.truncation;
         this.coldReads = coldReads;
     }
@@ -73,7 +76,7 @@ public final class LogRetention {
     public Optional<Preload> preload(long nowMs) {
         return guard.runRepeatable(DOING, () -> {
             int due = count(log, retention(), STEP_SEGMENTS, nowMs);
-            boolean confirms = due > 0 && log.health.isRepairable() && !usesBucket();
+            boolean confirms = due > 0 && log.health().isRepairable() && !usesBucket();
             return preloadOf(confirms ? Math.min(due, dueAtAnyAge(retention(), nowMs)) : due, due, nowMs);
         });
     }
@@ -86,10 +89,10 @@ public final class LogRetention {
 
     /** @param unread the number of the {@code due} segments that go without a look at their records */
     private Optional<Preload> preloadOf(int unread, int due, long nowMs) {
-        return due == 0 || log.space.isShort(nowMs)
+        return due == 0 || log.folder().space().isShort(nowMs)
                 ? Optional.empty()
                 : Optional.of(
-                        new LogPreloads(log).ofDeletion(log.segments.view().subList(unread, due)));
+                        new LogPreloads(log.folder()).ofDeletion(segments.view().subList(unread, due)));
     }
 
     /** True if the step has ended at its limit, so that another one should follow soon. */
@@ -99,25 +102,25 @@ public final class LogRetention {
 
     /** Closes the active segment, unless batches are staged or the disk has no room for the next one. */
     public void rollIfIdle(long nowMs) {
-        if (!log.isTruncating()) {
+        if (!log.status().isTruncating()) {
             guard.runRepeatable("rolling", () -> appender.rollAtEnd(nowMs));
         }
     }
 
     /** True if one step cannot delete all segments before {@code offset}. */
     public boolean needsStepsUpTo(long offset) {
-        return log.segments.floor(offset) > STEP_SEGMENTS;
+        return segments.floor(offset) > STEP_SEGMENTS;
     }
 
     /** True if a closed segment lies wholly before the log's start. */
     public boolean hasSegmentBeforeStart() {
-        return log.segments.floor(log.logStartOffset()) > 0;
+        return segments.floor(offsets.logStartOffset()) > 0;
     }
 
     /** Batches that wait for a slow disk stay staged, even after a shortage. */
     private int run(Choice choice, long nowMs) {
         isStepFull = false;
-        if (log.isTruncating()) {
+        if (log.status().isTruncating()) {
             return 0;
         }
         new LogCuts(cutter, coldReads).expire(nowMs);
@@ -149,20 +152,20 @@ public final class LogRetention {
 
     private boolean usesBucket() {
         TierConfig tier = log.config().tier();
-        return tier.isEnabled() && (!tier.isCopyDisabled() || log.hasRemotePart());
+        return tier.isEnabled() && (!tier.isCopyDisabled() || offsets.hasRemotePart());
     }
 
     /** First closes the active segment if the start lies in it. It would keep what the leader has deleted until it is full. */
     private int closedBeforeStart(long nowMs) throws IOException {
-        LogSegment active = log.segments.active();
-        if (log.logStartOffset() > active.baseOffset() && active.sizeBytes() > 0) {
+        LogSegment active = segments.active();
+        if (offsets.logStartOffset() > active.baseOffset() && active.sizeBytes() > 0) {
             appender.rollAtEnd(nowMs);
         }
         return segmentsBeforeStart();
     }
 
     private int segmentsBeforeStart() {
-        return Math.clamp(log.segments.floor(log.logStartOffset()), 0, STEP_SEGMENTS);
+        return Math.clamp(segments.floor(offsets.logStartOffset()), 0, STEP_SEGMENTS);
     }
 
     private Retention retention() {
@@ -172,7 +175,7 @@ public final class LogRetention {
     private int expired(long nowMs) throws IOException {
         Retention retention = retention();
         int due = count(log, retention, STEP_SEGMENTS, nowMs);
-        if (!log.health.isRepairable()) {
+        if (!log.health().isRepairable()) {
             return due;
         }
         int count = due > 0 ? confirmed(due, retention, nowMs) : 0;
@@ -182,11 +185,11 @@ public final class LogRetention {
         }
         // A busy log always has an uncommitted end. If its records have old timestamps, consumers are still reading
         // them.
-        boolean standsStill = log.noteRetentionRound();
-        if (count < log.segments.count()
-                && (standsStill || log.space.isShort(nowMs))
+        boolean standsStill = offsets.noteRetentionRound();
+        if (count < segments.count()
+                && (standsStill || log.folder().space().isShort(nowMs))
                 && isExpiredButUncommitted(count, retention, nowMs)) {
-            truncation.startAt(log.highWatermark());
+            truncation.startAt(offsets.highWatermark());
         }
         return count;
     }
@@ -196,17 +199,17 @@ public final class LogRetention {
      * they may delete the records before it.
      */
     private boolean isExpiredButUncommitted(int index, Retention retention, long nowMs) throws IOException {
-        LogSegment segment = log.segments.get(index);
-        long committed = log.highWatermark();
-        long endOffset = log.endOfSegment(index);
+        LogSegment segment = segments.get(index);
+        long committed = offsets.highWatermark();
+        long endOffset = offsets.endOfSegment(index);
         if (retention.retentionMs() < 0
-                || log.health.isDamaged()
+                || log.health().isDamaged()
                 || limitOf(log) < committed
-                || committed <= Math.max(segment.baseOffset(), log.logStartOffset())
+                || committed <= Math.max(segment.baseOffset(), offsets.logStartOffset())
                 || committed >= endOffset) {
             return false;
         }
-        long oldestKeptMs = log.environment.expiryMs(nowMs) - retention.retentionMs();
+        long oldestKeptMs = log.environment().expiryMs(nowMs) - retention.retentionMs();
         if (segment.newestMs() < oldestKeptMs) {
             confirmNewest(index, nowMs);
         }
@@ -215,16 +218,19 @@ public final class LogRetention {
 
     private void confirmNewest(int index, long nowMs) throws IOException {
         try {
-            new SegmentAge(log.segments.get(index)).confirm(log.endOfSegment(index), nowMs);
+            new SegmentAge(segments.get(index)).confirm(offsets.endOfSegment(index), nowMs);
         } catch (NoSuchFileException | CorruptLogException unreadable) {
-            LOG.debug("The time index alone tells the age of a segment of {}", log.partition, unreadable);
+            LOG.debug(
+                    "The time index alone tells the age of a segment of {}",
+                    log.folder().partition(),
+                    unreadable);
         }
     }
 
     private int deleteRecords(int wanted, long nowMs) throws IOException {
-        int count = wanted == log.segments.count() && !appender.rollAtEnd(nowMs) ? wanted - 1 : wanted;
+        int count = wanted == segments.count() && !appender.rollAtEnd(nowMs) ? wanted - 1 : wanted;
         if (count > 0) {
-            truncation.startAt(log.segments.get(count).baseOffset());
+            truncation.startAt(segments.get(count).baseOffset());
             truncation.deleteFirst(count, nowMs);
         }
         return count;
@@ -242,9 +248,10 @@ public final class LogRetention {
         int expired = count(log, retention, STEP_SEGMENTS, nowMs);
         // Missing records may be as young as the segment after them.
         boolean endsInHole = expired > atAnyAge
-                && expired < log.segments.count()
-                && log.segments.get(expired).sizeBytes() > 0
-                && log.health.damage().stream().anyMatch(range -> range.contains(log.endOfSegment(expired - 1) - 1));
+                && expired < segments.count()
+                && segments.get(expired).sizeBytes() > 0
+                && log.health().damage().stream()
+                        .anyMatch(range -> range.contains(offsets.endOfSegment(expired - 1) - 1));
         return endsInHole ? expired - 1 : expired;
     }
 
@@ -256,16 +263,16 @@ public final class LogRetention {
         // Below the recovery point, the segments' leader epochs are on disk.
         int dispensable = Math.max(
                 0,
-                log.segments.floor(
-                        Math.max(log.logStartOffset(), Math.min(log.tieredOffset(), flusher.recoveryPoint()))));
+                segments.floor(
+                        Math.max(offsets.logStartOffset(), Math.min(offsets.tieredOffset(), offsets.recoveryPoint()))));
         int count = Math.min(expired, dispensable);
-        boolean isActiveNext = expired == log.segments.count() && count == expired - 1;
+        boolean isActiveNext = expired == segments.count() && count == expired - 1;
         if (count > 0) {
-            secureSnapshot(log.segments.get(count).baseOffset());
+            secureSnapshot(segments.get(count).baseOffset());
             truncation.deleteFirst(count, nowMs);
         }
         // Only closed segments are uploaded, and an idle log has no append that would close one.
-        LogSegment active = log.segments.active();
+        LogSegment active = segments.active();
         if (active.sizeBytes() > 0
                 && (isActiveNext || nowMs - active.createdMs() > log.config().segmentMsMax() - active.rollJitterMs())) {
             appender.rollAtEnd(nowMs);
@@ -275,24 +282,26 @@ public final class LogRetention {
 
     /** The first segment's snapshot alone tells a recovery where the transactions began that reach into this segment. */
     private void secureSnapshot(long offset) throws IOException {
-        if (offset <= log.logStartOffset()) {
+        if (offset <= offsets.logStartOffset()) {
             return;
         }
         ProducerSnapshot producers = ProducerReplay.stateAt(log, offset);
-        if (log.snapshots.has(offset)) {
-            log.snapshots.force(offset);
+        if (log.snapshots().has(offset)) {
+            log.snapshots().force(offset);
         } else {
-            log.snapshots.replace(offset, producers);
+            log.snapshots().replace(offset, producers);
         }
     }
 
     /** The number of oldest segments that a tiered log gives up once they are uploaded. Damaged ones go early. */
     public static int expiredLocally(LogState log, int countMax, long nowMs) throws IOException {
         int expired = count(log, log.config().tier().localRetention(), countMax, nowMs);
-        int committed = log.segments.floor(limitOf(log));
-        for (OffsetRange damage : log.health.damage()) {
-            int throughDamage = log.segments.floor(damage.toOffset() - 1) + 1;
-            if (throughDamage <= committed && log.endOfSegment(throughDamage - 1) <= log.tieredOffset()) {
+        int committed = log.segments().floor(limitOf(log));
+        for (OffsetRange damage : log.health().damage()) {
+            int throughDamage = log.segments().floor(damage.toOffset() - 1) + 1;
+            if (throughDamage <= committed
+                    && log.offsets().endOfSegment(throughDamage - 1)
+                            <= log.offsets().tieredOffset()) {
                 expired = Math.max(expired, throughDamage);
             }
         }
@@ -301,15 +310,20 @@ public final class LogRetention {
 
     private static int count(LogState log, Retention retention, int countMax, long nowMs) throws IOException {
         return retention.count(
-                log.segments.view(),
-                log.segments.sizeBytes(),
-                new Retention.Bounds(log.logStartOffset(), limitOf(log), log.logEndOffset()),
+                log.segments().view(),
+                log.segments().sizeBytes(),
+                new Retention.Bounds(
+                        log.offsets().logStartOffset(),
+                        limitOf(log),
+                        log.offsets().logEndOffset()),
                 log.marks().arrivals(),
                 countMax,
-                log.environment.expiryMs(nowMs));
+                log.environment().expiryMs(nowMs));
     }
 
     private static long limitOf(LogState log) {
-        return Math.min(log.highWatermark(), Math.max(log.heldOffset(), log.logStartOffset()));
+        return Math.min(
+                log.offsets().highWatermark(),
+                Math.max(log.offsets().heldOffset(), log.offsets().logStartOffset()));
     }
 }

@@ -10,10 +10,12 @@ import io.ottla.storage.log.LeaderEpochCheckpoint;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.log.state.LogOffsets;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.ProducerReplay;
 import io.ottla.storage.log.state.ReplayTask;
+import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.log.state.TruncationSteps;
 import io.ottla.storage.segment.LogSegment;
 import java.io.IOException;
@@ -30,70 +32,73 @@ import java.util.Optional;
 public final class LogTruncation implements LogGuard.Undo {
 
     private final LogState log;
+    private final Segments segments;
+    private final LogOffsets offsets;
     private final LogFlusher flusher;
 
     public LogTruncation(LogState log, LogFlusher flusher) {
         this.log = log;
+        this.segments = log.segments();
+        this.offsets = log.offsets();
         this.flusher = flusher;
     }
 
     /** Deletes the {@code count} oldest segments, and leaves the log's start alone. At least one must remain. */
     void deleteFirst(int count, long nowMs) throws IOException {
-        log.markFiles.markStart();
-        delete(log.segments.removeFirst(count), nowMs);
-        log.health.keepWithin(log.localStartOffset(), log.logEndOffset());
+        log.markFiles().markStart();
+        delete(segments.removeFirst(count), nowMs);
+        log.health().keepWithin(offsets.localStartOffset(), offsets.logEndOffset());
     }
 
     /** Moves the log's start forward to {@code offset}. The next retention deletes the segments before it. */
     public void startAt(long offset) {
-        if (offset <= log.logStartOffset()) {
+        if (offset <= offsets.logStartOffset()) {
             return;
         }
-        Invariant.check(
-                offset <= log.logEndOffset(), "the log's start is never above its end", offset, log.logEndOffset());
-        log.advanceStartTo(offset);
-        log.epochs.startAt(offset);
-        log.health.keepWithin(offset, log.logEndOffset());
-        log.producers.logStartAdvanced(offset);
+        offsets.advanceStartTo(offset);
+        log.epochs().startAt(offset);
+        log.health().keepWithin(offset, offsets.logEndOffset());
+        log.producers().logStartAdvanced(offset);
     }
 
     /** Removes all records from {@code offset} on. */
     public void truncateTo(long offset, Optional<ReplayTask> replay, long nowMs) throws IOException {
-        Invariant.check(offset < log.logEndOffset(), "a truncation lowers the log's end", offset, log.logEndOffset());
-        if (offset < log.segments.first().baseOffset()) {
+        Invariant.check(
+                offset < offsets.logEndOffset(), "a truncation lowers the log's end", offset, offsets.logEndOffset());
+        if (offset < segments.first().baseOffset()) {
             // A tiered log keeps its start. As a leader, it would otherwise delete the records before the offset.
-            restartAt(Math.min(offset, log.logStartOffset()), nowMs);
+            restartAt(Math.min(offset, offsets.logStartOffset()), nowMs);
             return;
         }
-        TruncationSteps steps = log.truncationSteps(nowMs);
+        TruncationSteps steps = log.status().truncationSteps(nowMs);
         leaveJournal(steps);
-        log.noteChanged();
-        List<LogSegment> later = log.segments.removeFrom(log.segments.floor(offset) + 1);
+        log.unflushed().noteLogChanged();
+        List<LogSegment> later = segments.removeFrom(segments.floor(offset) + 1);
         if (!later.isEmpty()) {
-            steps.change(log.segmentList::listEnd);
-            log.segmentList.forceIn(steps);
+            steps.change(log.segmentList()::listEnd);
+            log.segmentList().forceIn(steps);
             deleteUnlisted(later, steps);
         }
-        steps.change(() -> log.snapshots.deleteAfter(offset));
+        steps.change(() -> log.snapshots().deleteAfter(offset));
         if (!later.isEmpty()) {
             // The deletion must be on disk before the active segment is cut. Otherwise, a power failure could bring
             // back the later segments, with a gap before them.
             forceNames(steps);
         }
-        if (log.segments.active().sizeBytes() > 0) {
-            log.segments.active().truncateTo(offset, steps);
+        if (segments.active().sizeBytes() > 0) {
+            segments.active().truncateTo(offset, steps);
         }
-        log.noteTruncated(offset);
-        log.epochs.endAt(offset);
-        steps.change(log.health.keepWithinAndReportLater(log.logStartOffset(), offset)::run);
-        if (!log.producers.undoFrom(offset)) {
+        offsets.truncateTo(offset);
+        log.epochs().endAt(offset);
+        steps.change(log.health().keepWithinAndReportLater(offsets.logStartOffset(), offset)::run);
+        if (!log.producers().undoFrom(offset)) {
             rebuildProducers(replay, nowMs);
         }
-        flusher.noteTruncated(offset);
-        if (offset == log.logStartOffset()) {
-            steps.change(() -> log.markFiles.store(Mark.GAP_SOURCE));
+        flusher.noteTruncated();
+        if (offset == offsets.logStartOffset()) {
+            steps.change(() -> log.markFiles().store(Mark.GAP_SOURCE));
         }
-        log.producers.highWatermarkAdvanced(log.highWatermark());
+        log.producers().highWatermarkAdvanced(offsets.highWatermark());
     }
 
     /** Comes before each removal of records from the log's end. */
@@ -103,11 +108,11 @@ public final class LogTruncation implements LogGuard.Undo {
 
     /** Removes the last segment if the log ends where it begins. A crash in a cut would leave a gap before it. */
     void dropEmptyEnd(TruncationSteps steps) throws IOException {
-        if (log.segments.count() > 1 && log.segments.active().baseOffset() == log.logEndOffset()) {
-            List<LogSegment> empty = log.segments.removeFrom(log.segments.count() - 1);
+        if (segments.count() > 1 && segments.active().baseOffset() == offsets.logEndOffset()) {
+            List<LogSegment> empty = segments.removeFrom(segments.count() - 1);
             // A later step would also take the other removed segments off the list, before their records are kept.
-            log.segmentList.listEnd();
-            log.segmentList.forceIn(steps);
+            log.segmentList().listEnd();
+            log.segmentList().forceIn(steps);
             deleteUnlisted(empty, steps);
         }
     }
@@ -120,52 +125,53 @@ public final class LogTruncation implements LogGuard.Undo {
         } catch (OutOfFilesException passing) {
             // The mark can stay, since no entry has the bytes to cut.
         }
-        log.noteChanged();
-        if (log.segments.active().baseOffset() > log.logEndOffset()) {
+        log.unflushed().noteLogChanged();
+        if (segments.active().baseOffset() > offsets.logEndOffset()) {
             // This segment was created for a replicated batch after a gap, and the batch could not be written.
-            delete(log.segments.removeFrom(log.segments.count() - 1), nowMs);
+            delete(segments.removeFrom(segments.count() - 1), nowMs);
         }
-        log.segments.active().cutAfter(log.logEndOffset());
+        segments.active().cutAfter(offsets.logEndOffset());
         // Keeps an epoch that begins at the log's end. Its leader may have appended nothing yet.
-        log.epochs.endAt(log.logEndOffset() + 1);
+        log.epochs().endAt(offsets.logEndOffset() + 1);
         // A shortage may have interrupted an earlier rebuild.
-        if (log.producers.endOffset() <= log.logEndOffset() || !log.producers.undoFrom(log.logEndOffset())) {
+        if (log.producers().endOffset() <= offsets.logEndOffset()
+                || !log.producers().undoFrom(offsets.logEndOffset())) {
             rebuildProducers(Optional.empty(), nowMs);
         }
-        log.producers.highWatermarkAdvanced(log.highWatermark());
+        log.producers().highWatermarkAdvanced(offsets.highWatermark());
     }
 
     private void rebuildProducers(Optional<ReplayTask> replay, long nowMs) throws IOException {
         if (replay.isEmpty() || !replay.get().restoreIn(log)) {
-            new ProducerReplay(log.producers, log.snapshots, log.health)
-                    .rebuild(log.segments, log.logStartOffset(), log.logEndOffset(), nowMs);
+            new ProducerReplay(log.producers(), log.snapshots(), log.health())
+                    .rebuild(segments, offsets.logStartOffset(), offsets.logEndOffset(), nowMs);
         }
         // The replay may begin before the log's start.
-        log.health.keepWithin(log.logStartOffset(), log.logEndOffset());
-        log.health.noteProducersRebuilt();
+        log.health().keepWithin(offsets.logStartOffset(), offsets.logEndOffset());
+        log.health().noteProducersRebuilt();
     }
 
     /** Removes all records. The next one gets {@code offset}. */
     void restartAt(long offset, long nowMs) throws IOException {
-        TruncationSteps steps = log.truncationSteps(nowMs);
+        TruncationSteps steps = log.status().truncationSteps(nowMs);
         removeAll(offset, steps);
-        beginAt(offset, steps);
-        steps.change(() -> log.snapshots.deleteWhere(snapshot -> true));
+        beginAt(offset, offset, steps);
+        steps.change(() -> log.snapshots().deleteWhere(snapshot -> true));
         steps.change(() -> writeEmptySnapshot(offset));
     }
 
     /** Writes the files for {@link #continueAfter}. After a shortage, the log is as it was. */
     void prepare(LogPast past, long nowMs) throws IOException {
         Invariant.check(!flusher.isRunning(), "no flush writes older epochs over those of the past");
-        Disk disk = log.environment.disk();
+        Disk disk = log.folder().disk();
         try {
             AtomicFile.prepareUnforced(
                     disk,
-                    log.folder.resolve(LeaderEpochCheckpoint.FILE_NAME),
+                    log.folder().resolve(LeaderEpochCheckpoint.FILE_NAME),
                     file -> file.write(0, LeaderEpochCheckpoint.encode(past.epochs())));
-            AtomicFile.prepareUnforced(disk, log.snapshots.path(past.endOffset()), past.producers()::writeTo);
+            AtomicFile.prepareUnforced(disk, log.snapshots().path(past.endOffset()), past.producers()::writeTo);
         } catch (ShortageException shortage) {
-            log.noteShortage(shortage, nowMs);
+            log.folder().noteShortage(shortage, nowMs);
             throw shortage;
         }
     }
@@ -175,53 +181,52 @@ public final class LogTruncation implements LogGuard.Undo {
      * of the old records, or an empty log at the old start.
      */
     void continueAfter(LogPast past, long nowMs) throws IOException {
-        TruncationSteps steps = log.truncationSteps(nowMs);
-        Disk disk = log.environment.disk();
-        Path epochFile = log.folder.resolve(LeaderEpochCheckpoint.FILE_NAME);
-        Path snapshotFile = log.snapshots.path(past.endOffset());
+        TruncationSteps steps = log.status().truncationSteps(nowMs);
+        Disk disk = log.folder().disk();
+        Path epochFile = log.folder().resolve(LeaderEpochCheckpoint.FILE_NAME);
+        Path snapshotFile = log.snapshots().path(past.endOffset());
         steps.sync(() -> {
             AtomicFile.forcePrepared(disk, epochFile);
             AtomicFile.forcePrepared(disk, snapshotFile);
         });
         removeAll(past.logStartOffset(), steps);
-        steps.change(() -> log.snapshots.deleteWhere(snapshot -> true));
-        log.snapshots.commit(past.endOffset(), steps);
+        steps.change(() -> log.snapshots().deleteWhere(snapshot -> true));
+        log.snapshots().commit(past.endOffset(), steps);
         AtomicFile.commit(disk, epochFile, steps);
-        log.epochs.prepend(past.epochs());
-        log.producers.restore(past.producers(), past.endOffset());
-        beginAt(past.endOffset(), steps);
+        log.epochs().prepend(past.epochs());
+        log.producers().restore(past.producers(), past.endOffset());
+        beginAt(past.logStartOffset(), past.endOffset(), steps);
     }
 
     private void removeAll(long logStartOffset, TruncationSteps steps) throws IOException {
         leaveJournal(steps);
-        log.noteChanged();
-        steps.change(log.segmentList::delete);
-        deleteUnlisted(log.segments.removeFrom(0), steps);
+        log.unflushed().noteLogChanged();
+        steps.change(log.segmentList()::delete);
+        deleteUnlisted(segments.removeFrom(0), steps);
         // The mark of an empty log is for the batch that comes next.
-        if (log.logStartOffset() < log.logEndOffset()) {
-            steps.change(() -> log.markFiles.store(Mark.GAP_SOURCE));
+        if (offsets.logStartOffset() < offsets.logEndOffset()) {
+            steps.change(() -> log.markFiles().store(Mark.GAP_SOURCE));
         }
-        log.noteEmptied(logStartOffset);
-        log.epochs.clear();
-        log.producers.clear(logStartOffset);
-        steps.change(log.markFiles::markStart);
+        log.epochs().clear();
+        log.producers().clear(logStartOffset);
+        steps.change(log.markFiles()::markStart);
     }
 
-    private void beginAt(long offset, TruncationSteps steps) {
-        LogSegment first =
-                LogSegment.withoutFiles(log.environment.files(), log.folder, offset, steps.nowMs(), log.drawJitterMs());
-        log.segments.add(first);
+    /** Gives a log without segments an empty one at {@code offset}. */
+    private void beginAt(long logStartOffset, long offset, TruncationSteps steps) {
+        LogSegment first = log.newSegment(offset, steps.nowMs());
+        segments.add(first);
         steps.change(() -> {
             // A reader may have opened the file of a removed segment with the same name.
             first.close();
             log.withRoom(first::createFiles);
-            log.segmentList.listEnd();
+            log.segmentList().listEnd();
         });
-        log.segmentList.forceIn(steps);
+        log.segmentList().forceIn(steps);
         forceNames(steps);
-        log.noteRestarted(offset);
-        steps.change(log.health.keepWithinAndReportLater(offset, offset)::run);
-        flusher.noteRestarted(offset);
+        offsets.restart(logStartOffset, offset);
+        steps.change(log.health().keepWithinAndReportLater(offset, offset)::run);
+        flusher.noteTruncated();
     }
 
     /**
@@ -230,38 +235,38 @@ public final class LogTruncation implements LogGuard.Undo {
      */
     private void writeEmptySnapshot(long offset) throws IOException {
         try {
-            log.snapshots.write(offset, log.producers.snapshot());
+            log.snapshots().write(offset, log.producers().snapshot());
         } catch (ShortageException shortage) {
-            log.environment.disk().delete(log.snapshots.path(offset));
+            log.folder().disk().delete(log.snapshots().path(offset));
         }
     }
 
     void forceNames(TruncationSteps steps) {
-        steps.sync(() -> log.environment.disk().forceDirectory(log.folder));
+        steps.sync(log.folder()::forceNames);
     }
 
     /** The last segment goes first, so that a kill at any moment leaves no gap in the log. */
-    private void deleteUnlisted(List<LogSegment> segments, TruncationSteps steps) {
-        steps.noteRemoved(segments);
-        steps.change(() -> markDeleted(segments.reversed(), steps.nowMs()));
+    private void deleteUnlisted(List<LogSegment> removed, TruncationSteps steps) {
+        steps.noteRemoved(removed);
+        steps.change(() -> markDeleted(removed.reversed(), steps.nowMs()));
     }
 
-    private void delete(List<LogSegment> segments, long nowMs) throws IOException {
-        if (segments.isEmpty()) {
+    private void delete(List<LogSegment> removed, long nowMs) throws IOException {
+        if (removed.isEmpty()) {
             return;
         }
-        log.noteChanged();
-        log.segmentList.beforeDeletion();
-        markDeleted(segments, nowMs);
+        log.unflushed().noteLogChanged();
+        log.segmentList().beforeDeletion();
+        markDeleted(removed, nowMs);
     }
 
-    private void markDeleted(List<LogSegment> segments, long nowMs) throws IOException {
+    private void markDeleted(List<LogSegment> removed, long nowMs) throws IOException {
         List<Path> files = new ArrayList<>();
-        for (LogSegment segment : segments) {
+        for (LogSegment segment : removed) {
             files.addAll(segment.markDeleted());
-            files.addAll(log.snapshots.markDeleted(segment.baseOffset()));
+            files.addAll(log.snapshots().markDeleted(segment.baseOffset()));
         }
-        log.noteNamesChanged();
-        log.environment.deletions().add(log.logDir(), files, nowMs, log.config().fileDeleteDelayMs());
+        log.unflushed().noteNamesChanged();
+        log.folder().deleteLater(files, nowMs, log.config().fileDeleteDelayMs());
     }
 }

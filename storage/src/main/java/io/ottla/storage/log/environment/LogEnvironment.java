@@ -3,7 +3,6 @@ package io.ottla.storage.log.environment;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.disk.PageCache;
 import io.ottla.storage.disk.Preload;
 import io.ottla.storage.disk.WrittenRange;
 import io.ottla.storage.job.DiskJobs;
@@ -24,9 +23,6 @@ import java.util.random.RandomGenerator;
 /** The resources that all logs of one thread share: open files, memory and disk space. Used by that thread only. */
 public final class LogEnvironment {
     private static final long CACHED_BYTES = 1L << 30;
-
-    /** Consumers get records without another check for up to this long after their write. */
-    private static final long UNCHECKED_MS_MAX = 500;
 
     private final FilePool files;
     private final PendingDeletions deletions;
@@ -159,16 +155,6 @@ public final class LogEnvironment {
 
     public long steadyMs() {
         return jobs.requests().steadyMs();
-    }
-
-    /** Counts the time in steps, of which two make {@link PageCache#TRUSTED_MS}. */
-    public static long momentAt(long steadyMs) {
-        return steadyMs / (PageCache.TRUSTED_MS / 2);
-    }
-
-    /** Counts the time in steps, of which two make {@link #UNCHECKED_MS_MAX}. */
-    public static long instantAt(long steadyMs) {
-        return steadyMs / (UNCHECKED_MS_MAX / 2);
     }
 
     public void useWritebacks(Writebacks given) {

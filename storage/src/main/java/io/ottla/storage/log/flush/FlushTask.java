@@ -11,6 +11,7 @@ import io.ottla.storage.journal.Journal;
 import io.ottla.storage.journal.JournalEntry;
 import io.ottla.storage.log.LeaderEpochCheckpoint;
 import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.log.state.Unflushed;
 import io.ottla.storage.segment.PinnedFile;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -25,28 +26,8 @@ import java.util.Optional;
  * <p>A flush of nothing but new records {@linkplain #fitsJournal may go to the journal} instead of being run.
  */
 public final class FlushTask {
-    /**
-     * The folder entries and small files to force. The files of records and indexes are not among them.
-     *
-     * @param changed whether the entries of the partition's folder have changed
-     * @param folderToo whether to force the entry of the partition's folder in its data folder
-     * @param epochs the new content of {@code leader-epoch-checkpoint}; empty when it has not changed
-     * @param smallFiles producer snapshots and {@code partition.metadata}
-     */
-    record Names(
-            Path logDir,
-            Path folder,
-            boolean changed,
-            boolean folderToo,
-            Optional<List<EpochEntry>> epochs,
-            List<Path> smallFiles) {
-        boolean isEmpty() {
-            return !changed && !folderToo && epochs.isEmpty() && smallFiles.isEmpty();
-        }
-    }
-
     private final Disk disk;
-    private final Names names;
+    private final Unflushed.Changes changes;
     private final List<PinnedFile> files;
     private final long upToOffset;
     /** The number of truncations before this flush. If the log is truncated later, the flush does not count. */
@@ -60,9 +41,9 @@ public final class FlushTask {
     private boolean hasMissedFile;
     private ShortageException postponed;
 
-    FlushTask(Disk disk, Names names, List<PinnedFile> files, long upToOffset, long generation) {
+    FlushTask(Disk disk, Unflushed.Changes changes, List<PinnedFile> files, long upToOffset, long generation) {
         this.disk = disk;
-        this.names = names;
+        this.changes = changes;
         this.files = List.copyOf(files);
         this.upToOffset = upToOffset;
         this.generation = generation;
@@ -72,7 +53,7 @@ public final class FlushTask {
     void useJournal(JournaledEnd end, boolean isAwaited) {
         journal = end.journal();
         marks = end.begin(isAwaited);
-        if (names.isEmpty() && files.size() == 1) {
+        if (changes.isEmpty() && files.size() == 1) {
             entry = end.entry();
         }
     }
@@ -117,17 +98,17 @@ public final class FlushTask {
     public void run() {
         try {
             forceRecords();
-            for (Path file : names.smallFiles()) {
+            for (Path file : changes.smallFiles()) {
                 Fsync.ifPresent(disk, file);
             }
             lacksMark = marks.isPresent() && !marks.get().apply(disk);
-            if (names.epochs().isPresent()) {
-                writeEpochs(names.epochs().get());
-            } else if (names.changed() || marks.isPresent()) {
-                disk.forceDirectory(names.folder());
+            if (changes.epochs().isPresent()) {
+                writeEpochs(changes.epochs().get());
+            } else if (changes.hasNames() || marks.isPresent()) {
+                disk.forceDirectory(changes.folder());
             }
-            if (names.folderToo()) {
-                disk.forceDirectory(names.logDir());
+            if (changes.hasFolder()) {
+                disk.forceDirectory(changes.logDir());
             }
             done = postponed == null;
         } catch (NoSuchFileException deletedMeanwhile) {
@@ -136,7 +117,7 @@ public final class FlushTask {
             postponed = shortage;
         } catch (IOException refused) {
             throw new StorageFailure(
-                    names.logDir(), "flushing " + names.folder().getFileName(), refused);
+                    changes.logDir(), "flushing " + changes.folder().getFileName(), refused);
         } finally {
             files.forEach(PinnedFile::unpin);
         }
@@ -148,11 +129,11 @@ public final class FlushTask {
      */
     private void writeEpochs(List<EpochEntry> epochs) throws IOException {
         try {
-            Path file = names.folder().resolve(LeaderEpochCheckpoint.FILE_NAME);
+            Path file = changes.folder().resolve(LeaderEpochCheckpoint.FILE_NAME);
             AtomicFile.replace(disk, file, LeaderEpochCheckpoint.encode(epochs));
         } catch (DiskFullException full) {
             postponed = full;
-            disk.forceDirectory(names.folder());
+            disk.forceDirectory(changes.folder());
         }
     }
 
@@ -169,9 +150,9 @@ public final class FlushTask {
                 // It may now have the only copy of acknowledged records.
                 throw journal.fail(refused);
             }
-            FailedSyncMark.set(disk, names.logDir());
+            FailedSyncMark.set(disk, changes.logDir());
             throw new StorageFailure(
-                    names.logDir(), "flushing " + names.folder().getFileName(), refused);
+                    changes.logDir(), "flushing " + changes.folder().getFileName(), refused);
         }
     }
 
@@ -198,7 +179,7 @@ public final class FlushTask {
         return postponed;
     }
 
-    Names names() {
-        return names;
+    Unflushed.Changes changes() {
+        return changes;
     }
 }

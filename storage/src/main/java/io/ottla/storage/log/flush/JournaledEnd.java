@@ -7,7 +7,8 @@ import io.ottla.storage.journal.Journal;
 import io.ottla.storage.journal.JournalEntry;
 import io.ottla.storage.journal.JournalMark;
 import io.ottla.storage.journal.MarkedSegment;
-import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.LogFolder;
+import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.segment.AwaitedSegment;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.PinnedFile;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 
 /**
  * The part of a log that relies on the journal. Belongs to the log's thread.
@@ -27,7 +29,9 @@ import java.util.Optional;
 final class JournaledEnd {
     private static final int UNMARKED = -1;
 
-    private final LogState log;
+    private final LogFolder folder;
+    private final Segments segments;
+    private final RandomGenerator random;
     private final Journal journal;
 
     /** The marks whose files may exist. Only the last one can be in use. */
@@ -68,8 +72,10 @@ final class JournaledEnd {
         }
     }
 
-    JournaledEnd(LogState log, Journal journal) {
-        this.log = log;
+    JournaledEnd(LogFolder folder, Segments segments, RandomGenerator random, Journal journal) {
+        this.folder = folder;
+        this.segments = segments;
+        this.random = random;
         this.journal = journal;
     }
 
@@ -83,7 +89,7 @@ final class JournaledEnd {
      * @param isAwaited true if it has the whole log, and more such flushes will follow
      */
     Optional<Change> begin(boolean isAwaited) {
-        LogSegment active = log.segments.active();
+        LogSegment active = segments.active();
         AwaitedSegment kept = new AwaitedSegment(active);
         Optional<PinnedFile> file = isAwaited && active.sizeBytes() > 0 ? kept.keepOpen() : Optional.empty();
         boolean isWanted = file.isPresent();
@@ -96,8 +102,8 @@ final class JournaledEnd {
         pending.ifPresent(marks::remove);
         List<Mark> removed = List.copyOf(marks);
         if (isWanted && pending.isEmpty()) {
-            long id = log.environment.random().nextLong();
-            JournalMark mark = new JournalMark(log.folder, active.baseOffset(), id);
+            long id = random.nextLong();
+            JournalMark mark = new JournalMark(folder.path(), active.baseOffset(), id);
             pending = Optional.of(new Mark(kept, new MarkedSegment(mark, file.get())));
         }
         pending.ifPresent(marks::add);
@@ -136,7 +142,7 @@ final class JournaledEnd {
                 for (Mark mark : released) {
                     journal.release(mark.inJournal());
                 }
-                log.environment.disk().forceDirectory(log.folder);
+                folder.forceNames();
             });
         }
     }

@@ -1,13 +1,13 @@
 package io.ottla.storage.log.flush;
 
-import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.FileSteps;
-import io.ottla.storage.log.PartitionMetadataFile;
+import io.ottla.storage.log.state.LogOffsets;
 import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.Segments;
+import io.ottla.storage.log.state.Unflushed;
 import io.ottla.storage.segment.AwaitedSegment;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.PinnedFile;
-import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,10 +23,9 @@ public final class LogFlusher {
     private static final int FILES_PER_STEP_SEGMENT = 4 * 16;
 
     private final LogState log;
-    /** All idle logs share one empty list. */
-    private List<Path> unflushedFiles = List.of();
+    private final Segments segments;
+    private final LogOffsets offsets;
 
-    private long recoveryPoint;
     private long decidedOffset;
     /** After a flush of all closed segments, {@link #decidedOffset} is at least this. */
     private long decidedWhenRolled;
@@ -38,30 +37,22 @@ public final class LogFlusher {
     private long awaitedOffset;
 
     private long lastFlushMs;
-    private long generation;
     private long runningDecidedOffset;
     /** Null between flushes. */
     private FlushTask running;
 
     private boolean rolled;
-    /** True if the file with the topic's id may not be on disk yet. */
-    private boolean metadataUnflushed;
 
     /** Null until the log uses its data folder's journal. */
     private JournaledEnd journaled;
 
-    public LogFlusher(LogState log, long recoveryPoint, long openedMs) {
-        log.checkOffsets(recoveryPoint);
+    public LogFlusher(LogState log, long openedMs) {
         this.log = log;
-        this.recoveryPoint = recoveryPoint;
+        this.segments = log.segments();
+        this.offsets = log.offsets();
         this.lastFlushMs = openedMs;
-        this.decidedOffset = decidedAsOf(recoveryPoint);
+        this.decidedOffset = decidedAsOf(offsets.recoveryPoint());
         this.decidedWhenRolled = decidedOffset;
-        this.metadataUnflushed = log.changed();
-    }
-
-    public long recoveryPoint() {
-        return recoveryPoint;
     }
 
     /** All records below this offset are on disk, with the markers that end their transactions. */
@@ -70,24 +61,20 @@ public final class LogFlusher {
     }
 
     private long decidedAsOf(long endOffset) {
-        return Math.min(endOffset, log.producers.firstUndecidedOffset(endOffset).orElse(endOffset));
+        return Math.min(
+                endOffset, log.producers().firstUndecidedOffset(endOffset).orElse(endOffset));
     }
 
     /** After a flush up to {@code upToOffset}, {@link #decidedOffset} is at least the returned offset. */
     private long decidedBefore(long upToOffset) {
-        if (upToOffset == log.logEndOffset()) {
+        if (upToOffset == offsets.logEndOffset()) {
             return decidedAsOf(upToOffset);
         }
-        return upToOffset >= log.segments.active().baseOffset() ? decidedWhenRolled : decidedOffset;
+        return upToOffset >= segments.active().baseOffset() ? decidedWhenRolled : decidedOffset;
     }
 
     public boolean isRunning() {
         return running != null;
-    }
-
-    /** The number of times that records were removed from the log's end. */
-    public long truncations() {
-        return generation;
     }
 
     /**
@@ -95,49 +82,23 @@ public final class LogFlusher {
      * the segment that ends at {@code offset}. So the caller must force these indexes to disk.
      */
     public boolean mayRecoverFrom(long offset) {
-        return recoveryPoint >= offset || (isRunning() && running.upToOffset() >= offset);
+        return offsets.recoveryPoint() >= offset || (isRunning() && running.upToOffset() >= offset);
     }
 
     /** Notes that a segment was closed. The next flush includes it and the new segment's producer snapshot. */
     public void noteRolled(Path snapshot) {
         rolled = true;
-        decidedWhenRolled = decidedAsOf(log.logEndOffset());
-        noteSnapshot(snapshot);
+        decidedWhenRolled = decidedAsOf(offsets.logEndOffset());
+        log.unflushed().noteSnapshot(snapshot);
     }
 
-    /** Includes a producer snapshot in the next flush. */
-    public void noteSnapshot(Path snapshot) {
-        noteUnflushed(List.of(snapshot));
-    }
-
-    private void noteUnflushed(List<Path> files) {
-        if (unflushedFiles.isEmpty()) {
-            unflushedFiles = new ArrayList<>();
-        }
-        unflushedFiles.addAll(files);
-    }
-
-    /**
-     * Notes that the log was truncated to {@code endOffset}. The producer state must be rebuilt already. A running
-     * flush may include removed records, so its result is ignored.
-     */
-    public void noteTruncated(long endOffset) {
-        recoveryPoint = Math.min(recoveryPoint, endOffset);
+    /** Notes that the log was truncated or restarted. The log's offsets and its producer state must be up to date. */
+    public void noteTruncated() {
+        long endOffset = offsets.logEndOffset();
         decidedOffset = Math.min(decidedOffset, decidedAsOf(endOffset));
         decidedWhenRolled = decidedOffset;
         demandedOffset = Math.min(demandedOffset, endOffset);
-        awaitedOffset = Math.min(awaitedOffset, recoveryPoint);
-        generation++;
-        log.checkOffsets(recoveryPoint);
-    }
-
-    /**
-     * Notes that all records were removed and the old files are durably deleted. The log goes on at
-     * {@code startOffset}.
-     */
-    public void noteRestarted(long startOffset) {
-        recoveryPoint = startOffset;
-        noteTruncated(startOffset);
+        awaitedOffset = Math.min(awaitedOffset, offsets.recoveryPoint());
     }
 
     void demand(long offset) {
@@ -149,7 +110,7 @@ public final class LogFlusher {
     }
 
     boolean isOwed() {
-        return recoveryPoint < awaitedOffset;
+        return offsets.recoveryPoint() < awaitedOffset;
     }
 
     boolean isAwaited() {
@@ -157,27 +118,27 @@ public final class LogFlusher {
     }
 
     private int stepSegments() {
-        return Math.clamp(log.environment.files().budget().filesMax() / FILES_PER_STEP_SEGMENT, 1, STEP_SEGMENTS_MAX);
+        return Math.clamp(log.environment().files().budget().filesMax() / FILES_PER_STEP_SEGMENT, 1, STEP_SEGMENTS_MAX);
     }
 
     /** Begins a flush if the settings or a caller ask for one, or if a segment was closed. */
     Optional<FlushTask> due(long nowMs) throws IOException {
-        if (recoveryPoint >= log.logEndOffset()) {
+        if (offsets.recoveryPoint() >= offsets.logEndOffset()) {
             lastFlushMs = nowMs;
             return Optional.empty();
         }
-        int stepEnd = Math.max(0, log.segments.floor(recoveryPoint)) + stepSegments();
-        if (stepEnd < log.segments.count() - 1) {
+        int stepEnd = Math.max(0, segments.floor(offsets.recoveryPoint())) + stepSegments();
+        if (stepEnd < segments.count() - 1) {
             rolled = true;
-            return begin(log.segments.get(stepEnd).baseOffset());
+            return begin(segments.get(stepEnd).baseOffset());
         }
         // The clock may have been set back since the last flush.
         lastFlushMs = Math.min(lastFlushMs, nowMs);
-        boolean enough =
-                log.logEndOffset() - recoveryPoint >= log.config().flushes().messages();
+        boolean enough = offsets.logEndOffset() - offsets.recoveryPoint()
+                >= log.config().flushes().messages();
         boolean overdue = nowMs - lastFlushMs >= log.config().flushes().ms();
-        if (enough || overdue || recoveryPoint < demandedOffset || isOwed()) {
-            Optional<FlushTask> begun = begin(log.logEndOffset());
+        if (enough || overdue || offsets.recoveryPoint() < demandedOffset || isOwed()) {
+            Optional<FlushTask> begun = begin(offsets.logEndOffset());
             lastFlushMs = nowMs;
             return begun;
         }
@@ -185,7 +146,7 @@ public final class LogFlusher {
         return rolled
                         || log.config().tier().isEnabled()
                         || log.config().cleanup().compacts()
-                ? begin(log.segments.active().baseOffset())
+                ? begin(segments.active().baseOffset())
                 : Optional.empty();
     }
 
@@ -195,11 +156,11 @@ public final class LogFlusher {
      */
     public Optional<FlushTask> begin(long wantedOffset) throws IOException {
         // After a gap, the active segment begins above the log's end until its first batch is written.
-        long upToOffset = Math.min(wantedOffset, log.logEndOffset());
-        if (isRunning() || upToOffset <= recoveryPoint) {
+        long upToOffset = Math.min(wantedOffset, offsets.logEndOffset());
+        if (isRunning() || upToOffset <= offsets.recoveryPoint()) {
             return Optional.empty();
         }
-        return Optional.of(begin(upToOffset, log.segments.active()));
+        return Optional.of(begin(upToOffset, segments.active()));
     }
 
     /**
@@ -210,21 +171,21 @@ public final class LogFlusher {
      */
     public FlushTask beginLast(boolean folderToo) throws IOException {
         if (isRunning()) {
-            throw new IllegalStateException("another flush of " + log.partition + " is running");
+            throw new IllegalStateException("another flush of " + log.folder().partition() + " is running");
         }
-        log.noteNamesChanged();
+        log.unflushed().noteNamesChanged();
         if (!folderToo) {
-            log.leaveFolderToCaller();
+            log.unflushed().leaveFolderToOwner();
         }
-        return begin(log.logEndOffset(), null);
+        return begin(offsets.logEndOffset(), null);
     }
 
     private FlushTask begin(long upToOffset, LogSegment growing) throws IOException {
         List<PinnedFile> files = new ArrayList<>();
         try {
-            int first = Math.max(0, log.segments.floor(recoveryPoint));
-            for (int i = first; i < log.segments.count() && isBefore(upToOffset, i, growing); i++) {
-                LogSegment segment = log.segments.get(i);
+            int first = Math.max(0, segments.floor(offsets.recoveryPoint()));
+            for (int i = first; i < segments.count() && isBefore(upToOffset, i, growing); i++) {
+                LogSegment segment = segments.get(i);
                 files.add(segment.pinLog());
                 if (isAwaited()) {
                     new AwaitedSegment(segment).beginFlush();
@@ -235,31 +196,25 @@ public final class LogFlusher {
             }
         } catch (IOException refused) {
             files.forEach(PinnedFile::unpin);
-            log.segments.all().forEach(LogSegment::noteIndexesUnforced);
+            segments.all().forEach(LogSegment::noteIndexesUnforced);
             throw refused;
         }
-        FlushTask.Names names = new FlushTask.Names(
-                log.logDir(),
-                log.folder,
-                log.namesChanged(),
-                log.folderUnflushed(),
-                log.epochs.takeUnwritten(),
-                takeUnflushedFiles());
-        log.noteFlushBegun();
-        rolled = rolled && upToOffset < log.segments.active().baseOffset();
+        Unflushed.Changes changes = log.unflushed().take();
+        rolled = rolled && upToOffset < segments.active().baseOffset();
         runningDecidedOffset = decidedBefore(upToOffset);
-        FlushTask task = new FlushTask(log.environment.disk(), names, files, upToOffset, generation);
+        FlushTask task = new FlushTask(log.folder().disk(), changes, files, upToOffset, offsets.truncations());
         running = task;
-        offerJournal(task, growing != null && upToOffset == log.logEndOffset() && isAwaited());
+        offerJournal(task, growing != null && upToOffset == offsets.logEndOffset() && isAwaited());
         return task;
     }
 
     private void offerJournal(FlushTask task, boolean isAwaited) {
         if (journaled == null && isAwaited) {
-            log.environment
-                    .journalOf(log.logDir())
-                    .filter(journal -> journal.serves(log.partition))
-                    .ifPresent(journal -> journaled = new JournaledEnd(log, journal));
+            log.environment()
+                    .journalOf(log.folder().logDir())
+                    .filter(journal -> journal.serves(log.folder().partition()))
+                    .ifPresent(journal -> journaled = new JournaledEnd(
+                            log.folder(), segments, log.environment().random(), journal));
         }
         if (journaled != null) {
             task.useJournal(journaled, isAwaited);
@@ -281,26 +236,13 @@ public final class LogFlusher {
         }
     }
 
-    private List<Path> takeUnflushedFiles() {
-        List<Path> files = new ArrayList<>(unflushedFiles);
-        if (log.segmentList.takeUnforced()) {
-            files.add(log.folder.resolve(SegmentFileName.LIST));
-        }
-        if (metadataUnflushed) {
-            files.add(log.folder.resolve(PartitionMetadataFile.NAME));
-        }
-        unflushedFiles = List.of();
-        metadataUnflushed = false;
-        return List.copyOf(files);
-    }
-
     /**
      * Tells if a flush up to {@code upToOffset} includes the segment at {@code index}.
      *
      * @param growing the active segment; null for the flush of a clean close, which includes every segment
      */
     private boolean isBefore(long upToOffset, int index, LogSegment growing) {
-        return growing == null || log.segments.get(index).baseOffset() < upToOffset;
+        return growing == null || segments.get(index).baseOffset() < upToOffset;
     }
 
     /** Ends a flush that has run. If it was postponed, the next flush repeats it. */
@@ -314,20 +256,12 @@ public final class LogFlusher {
             task.reportTo(journaled);
         }
         if (task.isPostponed()) {
-            log.noteFlushPostponed(task.names().changed(), task.names().folderToo());
-            if (task.names().epochs().isPresent()) {
-                log.epochs.noteUnwritten();
-            }
-            noteUnflushed(task.names().smallFiles());
+            log.unflushed().putBack(task.changes());
             rolled = true;
         }
-        if (task.isDone() && task.generation() == generation) {
-            Invariant.check(
-                    task.upToOffset() <= log.logEndOffset(),
-                    "a flush never reaches above the log's end",
-                    task.upToOffset(),
-                    log.logEndOffset());
-            recoveryPoint = Math.max(recoveryPoint, task.upToOffset());
+        // After a truncation, the offsets of an earlier flush may belong to new records, which it has not forced.
+        if (task.isDone() && task.generation() == offsets.truncations()) {
+            offsets.noteFlushed(task.upToOffset());
             decidedOffset = Math.max(decidedOffset, runningDecidedOffset);
         }
     }

@@ -2,17 +2,20 @@ package io.ottla.storage.log.flush;
 
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.state.LogGuard;
-import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.LogOffsets;
+import io.ottla.storage.log.state.LogStatus;
 import java.util.Optional;
 
 /** Begins and completes the flushes of a log. Used by the log's thread. */
 public final class LogFlushes {
-    private final LogState log;
+    private final LogStatus status;
+    private final LogOffsets offsets;
     private final LogGuard guard;
     private final LogFlusher flusher;
 
-    public LogFlushes(LogState log, LogGuard guard, LogFlusher flusher) {
-        this.log = log;
+    public LogFlushes(LogStatus status, LogOffsets offsets, LogGuard guard, LogFlusher flusher) {
+        this.status = status;
+        this.offsets = offsets;
         this.guard = guard;
         this.flusher = flusher;
     }
@@ -22,7 +25,7 @@ public final class LogFlushes {
      * flush.ms} or a caller asks for it. The caller runs the flush on another thread and then calls {@link #complete}.
      */
     public Optional<FlushTask> due(long nowMs) {
-        return log.isTruncating() ? Optional.empty() : guard.runRepeatable("flushing", () -> flusher.due(nowMs));
+        return status.isTruncating() ? Optional.empty() : guard.runRepeatable("flushing", () -> flusher.due(nowMs));
     }
 
     /**
@@ -35,9 +38,9 @@ public final class LogFlushes {
 
     /** Makes flushes {@link #due} until the records below {@code offset} are on disk. Returns true if they are. */
     public boolean demand(long offset) {
-        long endOffset = Math.min(offset, log.logEndOffset());
+        long endOffset = Math.min(offset, offsets.logEndOffset());
         flusher.demand(endOffset);
-        return flusher.recoveryPoint() >= endOffset;
+        return offsets.recoveryPoint() >= endOffset;
     }
 
     /**
@@ -69,7 +72,7 @@ public final class LogFlushes {
      * @throws Shortage when the flush has to be repeated later
      */
     public void flushAll() {
-        begin(log.logEndOffset()).ifPresent(this::run);
+        begin(offsets.logEndOffset()).ifPresent(this::run);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.flush.LogFlushes;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
+import java.io.IOException;
 import java.util.Optional;
 
 /** Closes a log, cleanly or without writing. Used by the log's thread. */
@@ -44,18 +45,27 @@ public final class LogClosing {
     private Optional<FlushTask> begin(boolean folderToo) {
         appender.writeUnder(guard);
         return guard.runRepeatable("closing", () -> {
-            if (!log.changed()) {
+            if (!log.unflushed().needsCleanClose()) {
                 return Optional.empty();
             }
-            log.segments.active().finish();
-            log.segmentList.atClose();
-            log.writeSnapshotAtEnd();
-            if (!log.producers.isEmpty()) {
+            log.segments().active().finish();
+            log.segmentList().atClose();
+            writeSnapshotAtEnd();
+            if (!log.producers().isEmpty()) {
                 // An empty snapshot is not flushed. Losing it does no harm.
-                flusher.noteSnapshot(log.snapshots.path(log.logEndOffset()));
+                log.unflushed().noteSnapshot(log.snapshots().path(log.offsets().logEndOffset()));
             }
             return Optional.of(flusher.beginLast(folderToo));
         });
+    }
+
+    /** Leaves the snapshot after the remote records alone. A crash could tear it, and no batch on disk could rebuild it. */
+    private void writeSnapshotAtEnd() throws IOException {
+        long endOffset = log.offsets().logEndOffset();
+        boolean isAllRemote = log.offsets().hasRemotePart() && log.offsets().localStartOffset() == endOffset;
+        if (!(isAllRemote && log.snapshots().has(endOffset))) {
+            log.snapshots().write(endOffset, log.producers().snapshot());
+        }
     }
 
     /** Closes the log after the flush that {@link #begin} returned has run. */
@@ -70,7 +80,7 @@ public final class LogClosing {
      * @throws Shortage when the log could not be closed; call this method again later
      */
     public void close() {
-        begin(true).ifPresent(new LogFlushes(log, guard, flusher)::run);
+        begin(true).ifPresent(new LogFlushes(log.status(), log.offsets(), guard, flusher)::run);
         abandon();
     }
 
@@ -81,7 +91,7 @@ public final class LogClosing {
     public void abandon() {
         compactor.cancel();
         appender.discard();
-        log.dropTruncationSteps();
-        log.segments.close();
+        log.status().dropTruncationSteps();
+        log.segments().close();
     }
 }

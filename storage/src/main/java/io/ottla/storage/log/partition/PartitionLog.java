@@ -35,6 +35,7 @@ import io.ottla.storage.log.repair.LogRepairs;
 import io.ottla.storage.log.state.LogEpochs;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogHealth;
+import io.ottla.storage.log.state.LogOffsets;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.RecoveredLog;
 import io.ottla.storage.log.tier.LogTier;
@@ -69,9 +70,10 @@ import java.util.OptionalLong;
  */
 public final class PartitionLog {
     /** The {@link #heldOffset} of a log that holds no records back. */
-    public static final long NOTHING_HELD = LogState.NOTHING_HELD;
+    public static final long NOTHING_HELD = LogOffsets.NOTHING_HELD;
 
     private final LogState log;
+    private final LogOffsets offsets;
     private final LogFlusher flusher;
     private final LogAppender appender;
     private final LogReader reader;
@@ -82,14 +84,15 @@ public final class PartitionLog {
 
     /** Takes over a log that recovery has opened. */
     public PartitionLog(RecoveredLog found, LogConfig config, LogEnvironment environment) {
-        this.log = new LogState(found, config, environment);
-        this.flusher = new LogFlusher(
-                log, found.checkpoint().recoveryPoint(), found.files().recoveredMs());
+        this.log = LogState.of(found, config, environment);
+        this.offsets = log.offsets();
+        this.flusher = new LogFlusher(log, found.files().recoveredMs());
         this.appender = new LogAppender(log, flusher);
-        this.reader = new LogReader(log);
-        this.coldReads = new ColdReads(log, flusher);
+        this.reader = new LogReader(log.segments(), offsets, log.health(), log.readCache());
+        this.coldReads =
+                new ColdReads(log.folder(), log.segments(), offsets, log.epochs(), log.health(), log.readCache());
         this.truncation = new LogTruncation(log, flusher);
-        this.guard = new LogGuard(log, appender, truncation, flusher::recoveryPoint);
+        this.guard = new LogGuard(log, appender, truncation);
         this.compactor =
                 new LogCompactor(log, flusher, reader, guard, found.checkpoint().cleanedOffset());
         configure(config);
@@ -98,79 +101,83 @@ public final class PartitionLog {
     // The log and its parts.
 
     public TopicPartition partition() {
-        return log.partition;
+        return log.folder().partition();
     }
 
     /** The partition's folder. */
     public Path folder() {
-        return log.folder;
+        return log.folder().path();
     }
 
     /** Replaces the configuration. A log that is no longer tiered gives up its records in the bucket. */
     public void configure(LogConfig config) {
-        log.configure(config);
+        log.liveConfig().set(config);
         if (!config.tier().isEnabled()) {
-            truncation.startAt(log.localStartOffset());
+            offsets.setTieredOffset(LogOffsets.TIERED_OFFSET_UNKNOWN);
+            truncation.startAt(offsets.localStartOffset());
         }
     }
 
     /** The file that gets the next records. */
     public ActiveFile activeFile() {
-        String name = SegmentFileName.of(log.segments.active().baseOffset(), SegmentFileName.Kind.LOG);
+        String name = SegmentFileName.of(log.segments().active().baseOffset(), SegmentFileName.Kind.LOG);
         return new ActiveFile(
                 folder().resolve(name),
-                log.segments.active().baseOffset(),
-                log.segments.active().sizeBytes());
+                log.segments().active().baseOffset(),
+                log.segments().active().sizeBytes());
     }
 
     /** True if the {@link #activeFile} was removed or replaced, so that the next start would miss the new records. */
     public boolean hasLostActiveFile() {
-        return !log.isTruncating() && activeFile().isLost(log.environment.disk(), log.segments.active());
+        return !log.status().isTruncating()
+                && activeFile().isLost(log.folder().disk(), log.segments().active());
     }
 
     public int segmentCount() {
-        return log.segments.count();
+        return log.segments().count();
     }
 
     /** Bytes in all {@code .log} files. */
     public long sizeBytes() {
-        return log.segments.sizeBytes();
+        return log.segments().sizeBytes();
     }
 
     /** The state of the log's producers and their transactions. Staging a batch updates it. */
     public ProducerStateTable producers() {
-        return log.producers;
+        return log.producers();
     }
 
     /** Tells if the data folder has room. Check this before staging records of clients or coordinators. */
     public SpaceGauge space() {
-        return log.space;
+        return log.folder().space();
     }
 
     /** Opens background work on this log in the budget of its disk. The caller must close it. */
     public DiskJob openJob(JobKind kind) {
-        return log.environment.jobs().open(kind, log.partition, log.logDir());
+        return log.environment()
+                .jobs()
+                .open(kind, log.folder().partition(), log.folder().logDir());
     }
 
     /** The pace of background work on this log's disk. */
     public DiskShare share() {
-        return log.environment.jobs().shareOf(log.logDir());
+        return log.folder().share();
     }
 
     public LogEpochs epochs() {
-        return log.epochs;
+        return log.epochs();
     }
 
     public LogHealth health() {
-        return log.health;
+        return log.health();
     }
 
     public OffsetSearch search() {
-        return new OffsetSearch(log, guard);
+        return new OffsetSearch(log.segments(), offsets, log.epochs(), guard);
     }
 
     public BatchWalk walk() {
-        return new BatchWalk(log, guard);
+        return new BatchWalk(log.segments(), guard);
     }
 
     /** Truncates the log without losing the records. */
@@ -189,7 +196,7 @@ public final class PartitionLog {
     }
 
     public LogFlushes flushes() {
-        return new LogFlushes(log, guard, flusher);
+        return new LogFlushes(log.status(), offsets, guard, flusher);
     }
 
     public LogClosing closing() {
@@ -197,15 +204,15 @@ public final class PartitionLog {
     }
 
     public LogTier tier() {
-        return new LogTier(log, guard, flusher);
+        return new LogTier(log, guard);
     }
 
     public BackgroundWrites writes() {
-        return new BackgroundWrites(log, appender.writer());
+        return new BackgroundWrites(log.status(), log.markFiles(), appender.writer());
     }
 
     public LogArrivals arrivals() {
-        return new LogArrivals(log, guard);
+        return new LogArrivals(log.markFiles(), guard);
     }
 
     public LogCompactor compactor() {
@@ -221,19 +228,19 @@ public final class PartitionLog {
 
     /** The first offset that may be read. */
     public long logStartOffset() {
-        return log.logStartOffset();
+        return offsets.logStartOffset();
     }
 
     /** The log's start. If a damaged log without tiering has lost its oldest segments, the offset after them. */
     public long firstStoredOffset() {
-        return log.health.isDamaged() && !log.config().tier().isEnabled()
-                ? log.firstStoredOffset()
-                : log.logStartOffset();
+        return log.health().isDamaged() && !log.config().tier().isEnabled()
+                ? offsets.firstStoredOffset()
+                : offsets.logStartOffset();
     }
 
     /** The end of the written log. Staged batches count only for {@link #stagedEndOffset}. */
     public long logEndOffset() {
-        return log.logEndOffset();
+        return offsets.logEndOffset();
     }
 
     public long stagedEndOffset() {
@@ -242,12 +249,14 @@ public final class PartitionLog {
 
     /** After a restart, this is the log's local start until {@link #updateHighWatermark} is called. */
     public long highWatermark() {
-        return log.highWatermark();
+        return offsets.highWatermark();
     }
 
     /** Sets the high watermark, limited to the log's local start and end; returns the new value. */
     public long updateHighWatermark(long highWatermark) {
-        return log.updateHighWatermark(highWatermark);
+        long limited = offsets.updateHighWatermark(highWatermark);
+        log.producers().highWatermarkAdvanced(limited);
+        return limited;
     }
 
     /** The high watermark, or the start of the first open transaction if that is lower. */
@@ -257,22 +266,22 @@ public final class PartitionLog {
 
     /** The first offset that consumers may not read yet, though it may be committed. Never below the log's start. */
     public long heldOffset() {
-        return Math.max(log.heldOffset(), log.logStartOffset());
+        return Math.max(offsets.heldOffset(), offsets.logStartOffset());
     }
 
     /** Sets the {@link #heldOffset}. Retention and compaction stop there. */
     public void holdFrom(long offset) {
-        log.holdFrom(offset);
+        offsets.holdFrom(offset);
     }
 
     /** Records below this offset are on disk. Goes into {@code recovery-point-offset-checkpoint}. */
     public long recoveryPoint() {
-        return flusher.recoveryPoint();
+        return offsets.recoveryPoint();
     }
 
     /** The end offset of an epoch, or of the largest known epoch before it. */
     public EpochEndOffset endOffsetForEpoch(int leaderEpoch) {
-        return log.epochs.endOf(leaderEpoch, log.logEndOffset());
+        return log.epochs().endOf(leaderEpoch, offsets.logEndOffset());
     }
 
     // Appending.
@@ -311,7 +320,7 @@ public final class PartitionLog {
      */
     public void write() {
         // No batch is staged during a truncation.
-        if (!log.isTruncating()) {
+        if (!log.status().isTruncating()) {
             appender.writeUnder(guard);
         }
     }
@@ -323,14 +332,14 @@ public final class PartitionLog {
 
     /** True if the disk has failed, so that the log must not be used any more. */
     public boolean hasFailed() {
-        return log.hasFailed();
+        return log.status().hasFailed();
     }
 
     /** Closes the active segment, unless it is empty, and starts a new one. */
     public void roll(long nowMs) {
         guard.runOrTakeBack("rolling", () -> {
             appender.write();
-            appender.writer().roll(log.logEndOffset(), nowMs);
+            appender.writer().roll(offsets.logEndOffset(), nowMs);
             return null;
         });
     }
@@ -367,7 +376,7 @@ public final class PartitionLog {
 
     /** True if a transaction of {@code slice} may have ended in a segment that is lost or not rebuilt yet. It would then pass for committed. */
     public boolean mayLackMarker(long startOffset, LogSlice slice) {
-        return log.health.mayLackRecords() && guard.read(() -> reader.mayLackMarker(startOffset, slice));
+        return log.health().mayLackRecords() && guard.read(() -> reader.mayLackMarker(startOffset, slice));
     }
 
     // Removing records.
@@ -379,8 +388,8 @@ public final class PartitionLog {
      * @return false when the offset is above the high watermark; true also when the log already starts there or later
      */
     public boolean advanceLogStartOffset(long offset) {
-        log.checkUsable();
-        if (offset > log.highWatermark()) {
+        log.status().checkUsable();
+        if (offset > offsets.highWatermark()) {
             return false;
         }
         truncation.startAt(offset);
@@ -389,7 +398,7 @@ public final class PartitionLog {
 
     /** Deletes the oldest segments. */
     public LogRetention retention() {
-        return new LogRetention(cutter(), flusher, coldReads);
+        return new LogRetention(cutter(), coldReads);
     }
 
     /**
@@ -421,12 +430,15 @@ public final class PartitionLog {
 
     /** True if another thread works on the log's files: a flush, a compaction, a repair or a truncation. */
     public boolean isBusy() {
-        return flusher.isRunning() || compactor.isRunning() || log.health.isRepairRunning() || log.isTruncating();
+        return flusher.isRunning()
+                || compactor.isRunning()
+                || log.health().isRepairRunning()
+                || log.status().isTruncating();
     }
 
     /** The number of times that records were removed from the log's end. */
     public long truncations() {
-        return flusher.truncations();
+        return offsets.truncations();
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.ottla.storage.log.read;
 
 import io.ottla.storage.log.state.LogGuard;
-import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.segment.BatchOutline;
 import io.ottla.storage.segment.LogSegment;
 import java.util.function.Predicate;
@@ -11,12 +11,12 @@ import java.util.function.Predicate;
  * must not change between the walk and the slice.
  */
 public final class BatchWalk {
-    private final LogState log;
+    private final Segments segments;
     private final LogGuard guard;
     private LogSegment segment;
 
-    public BatchWalk(LogState log, LogGuard guard) {
-        this.log = log;
+    public BatchWalk(Segments segments, LogGuard guard) {
+        this.segments = segments;
         this.guard = guard;
     }
 
@@ -27,9 +27,9 @@ public final class BatchWalk {
     public void from(long startOffset, Predicate<BatchOutline> goesOn) {
         segment = guard.runRepeatable("reading", () -> {
             // Compaction or a truncation may have removed the rest of a segment's records.
-            for (int index = Math.max(0, log.segments.floor(startOffset)); index < log.segments.count(); index++) {
-                if (log.segments.get(index).walk(startOffset, goesOn)) {
-                    return log.segments.get(index);
+            for (int index = Math.max(0, segments.floor(startOffset)); index < segments.count(); index++) {
+                if (segments.get(index).walk(startOffset, goesOn)) {
+                    return segments.get(index);
                 }
             }
             return null;

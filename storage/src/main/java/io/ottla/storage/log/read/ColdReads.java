@@ -2,10 +2,12 @@ package io.ottla.storage.log.read;
 
 import io.ottla.storage.epoch.LeaderEpochCache;
 import io.ottla.storage.log.OffsetRange;
-import io.ottla.storage.log.environment.CacheClock;
-import io.ottla.storage.log.environment.LogEnvironment;
-import io.ottla.storage.log.flush.LogFlusher;
-import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.LogEpochs;
+import io.ottla.storage.log.state.LogFolder;
+import io.ottla.storage.log.state.LogHealth;
+import io.ottla.storage.log.state.LogOffsets;
+import io.ottla.storage.log.state.ReadCache;
+import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.Damage;
 import io.ottla.storage.segment.LogSegment;
@@ -31,12 +33,26 @@ public final class ColdReads {
 
     private static final int TAIL_BYTES = 1 << 20;
 
-    private final LogState log;
-    private final LogFlusher flusher;
+    private final LogFolder folder;
+    private final Segments segments;
+    private final LogOffsets offsets;
+    private final LogEpochs epochs;
+    private final LogHealth health;
+    private final ReadCache readCache;
 
-    public ColdReads(LogState log, LogFlusher flusher) {
-        this.log = log;
-        this.flusher = flusher;
+    public ColdReads(
+            LogFolder folder,
+            Segments segments,
+            LogOffsets offsets,
+            LogEpochs epochs,
+            LogHealth health,
+            ReadCache readCache) {
+        this.folder = folder;
+        this.segments = segments;
+        this.offsets = offsets;
+        this.epochs = epochs;
+        this.health = health;
+        this.readCache = readCache;
     }
 
     /**
@@ -60,20 +76,19 @@ public final class ColdReads {
      */
     public Optional<ColdRead> ahead(long startOffset, int maxBytes, ColdRead.Check check) {
         int wanted = Math.max(1, maxBytes);
-        OptionalLong next = log.cached.next(startOffset, wanted);
+        OptionalLong next = readCache.takeReadAheadOffset(startOffset, wanted);
         if (next.isEmpty() || !isCold(next.getAsLong(), wanted)) {
             return Optional.empty();
         }
-        int reads = log.environment.jobs().shareOf(log.logDir()).isLimited() ? READS_AHEAD / 2 : READS_AHEAD;
-        long fitting =
-                Math.clamp(log.environment.cacheClock().cachedBytes() / AHEAD_PER_CACHE, wanted, (long) reads * wanted);
+        int reads = folder.share().isLimited() ? READS_AHEAD / 2 : READS_AHEAD;
+        long fitting = Math.clamp(readCache.capacityBytes() / AHEAD_PER_CACHE, wanted, (long) reads * wanted);
         int ahead = (int) Math.min(fitting, AHEAD_BYTES_MAX);
         return Optional.of(read(next.getAsLong(), wanted, ahead, check));
     }
 
     /** Like {@link #before}, but checks the records even if they are in memory. */
     public Optional<ColdRead> recheck(long startOffset, int maxBytes) {
-        return startOffset >= log.localStartOffset() && startOffset < log.logEndOffset()
+        return startOffset >= offsets.localStartOffset() && startOffset < offsets.logEndOffset()
                 ? Optional.of(read(startOffset, Math.max(1, maxBytes), 0, ColdRead.Check.REPLICA))
                 : Optional.empty();
     }
@@ -87,20 +102,17 @@ public final class ColdReads {
      * @param isForFollower true if the reader refuses a damaged batch, and asks again
      */
     public Optional<SliceCheck> beforeSending(long startOffset, LogSlice slice, boolean isForFollower) {
-        long steadyMs = log.environment.steadyMs();
-        long instant = LogEnvironment.instantAt(steadyMs);
         boolean isTrusted = isForFollower
-                ? startOffset >= log.justUsed.writtenSince(LogEnvironment.momentAt(steadyMs))
-                        || log.justChecked.has(startOffset, slice.sizeInBytes(), instant)
-                : startOffset >= log.justChecked.writtenSince(instant);
-        if (isTrusted || startOffset < log.localStartOffset()) {
+                ? readCache.isTrustedForFollower(startOffset, slice.sizeInBytes())
+                : readCache.isTrustedForConsumer(startOffset);
+        if (isTrusted || startOffset < offsets.localStartOffset()) {
             return Optional.empty();
         }
-        int index = log.segments.floor(slice.segmentBaseOffset());
-        long endOffset = log.endOfSegment(index);
+        int index = segments.floor(slice.segmentBaseOffset());
+        long endOffset = offsets.endOfSegment(index);
         SegmentCheck.Expected expected = new SegmentCheck.Expected(
-                endOffset, endOffset, log.epochs.cache().copyFor(slice.segmentBaseOffset(), endOffset));
-        return Optional.of(new SliceCheck(log, log.segments.get(index), expected, startOffset, slice));
+                endOffset, endOffset, epochs.cache().copyFor(slice.segmentBaseOffset(), endOffset));
+        return Optional.of(new SliceCheck(folder, segments.get(index), expected, startOffset, slice));
     }
 
     /** Returns a read of records in the log, cached or not, that only looks for damage. */
@@ -109,25 +121,25 @@ public final class ColdReads {
     }
 
     private ColdRead read(long startOffset, int maxBytes, int aheadBytes, ColdRead.Check check) {
-        int index = log.segments.floor(startOffset);
-        long endOffset = log.endOfSegment(index);
-        List<OffsetRange> known = check == ColdRead.Check.SCRUB ? log.health.lastingDamage() : log.health.damage();
+        int index = segments.floor(startOffset);
+        long endOffset = offsets.endOfSegment(index);
+        List<OffsetRange> known = check == ColdRead.Check.SCRUB ? health.lastingDamage() : health.damage();
         SegmentCheck.Expected expected = switch (check) {
             case RECORDS -> new SegmentCheck.Expected(endOffset, endOffset, new LeaderEpochCache());
             case REPLICA, SCRUB ->
                 new SegmentCheck.Expected(
                         endOffset,
                         Math.min(endOffset, nextDamage(known, startOffset)),
-                        log.epochs.cache().copyFor(log.segments.get(index).baseOffset(), endOffset));
+                        epochs.cache().copyFor(segments.get(index).baseOffset(), endOffset));
         };
         // A read error of the transaction index is noted at the segment's first offset.
         boolean retriesFirstOffset = check == ColdRead.Check.SCRUB
-                && startOffset == log.segments.get(index).baseOffset()
-                && log.health.readErrors().stream().anyMatch(error -> error.contains(startOffset));
+                && startOffset == segments.get(index).baseOffset()
+                && health.readErrors().stream().anyMatch(error -> error.contains(startOffset));
         ColdRead.Source source = new ColdRead.Source(
-                log.environment.disk(),
-                log.folder,
-                log.segments.get(index).facts(),
+                folder.disk(),
+                folder.path(),
+                segments.get(index).facts(),
                 expected,
                 check,
                 retriesFirstOffset,
@@ -136,15 +148,13 @@ public final class ColdReads {
     }
 
     private ColdRead.Age ageOf(long offset, int index) {
-        LogSegment segment = log.segments.get(index);
+        LogSegment segment = segments.get(index);
         double bytesPerOffset =
-                (double) segment.sizeBytes() / Math.max(1, log.endOfSegment(index) - segment.baseOffset());
-        if (index >= log.segments.count() - 2 && (log.logEndOffset() - offset) * bytesPerOffset <= TAIL_BYTES) {
+                (double) segment.sizeBytes() / Math.max(1, offsets.endOfSegment(index) - segment.baseOffset());
+        if (index >= segments.count() - 2 && (offsets.logEndOffset() - offset) * bytesPerOffset <= TAIL_BYTES) {
             return ColdRead.Age.TAIL;
         }
-        return offset >= log.cached.writtenSince(log.environment.cacheClock().age())
-                ? ColdRead.Age.RECENT
-                : ColdRead.Age.HISTORY;
+        return readCache.isCachedSinceWrite(offset) ? ColdRead.Age.RECENT : ColdRead.Age.HISTORY;
     }
 
     private static long nextDamage(List<OffsetRange> known, long offset) {
@@ -158,8 +168,8 @@ public final class ColdReads {
 
     /** The known damage that includes {@code offset}. */
     public Optional<OffsetRange> damageAt(long offset) {
-        return log.health.isDamaged()
-                ? log.health.damage().stream()
+        return health.isDamaged()
+                ? health.damage().stream()
                         .filter(range -> range.contains(offset))
                         .findFirst()
                 : Optional.empty();
@@ -167,15 +177,14 @@ public final class ColdReads {
 
     /** The offsets of {@code damage} that are in the log, and in the segment where it begins. */
     public Optional<OffsetRange> rangeOf(Damage damage) {
-        long from = Math.max(damage.fromOffset(), log.localStartOffset());
-        long to = Math.min(damage.toOffset(), log.endOfSegment(log.segments.floor(damage.fromOffset())));
+        long from = Math.max(damage.fromOffset(), offsets.localStartOffset());
+        long to = Math.min(damage.toOffset(), offsets.endOfSegment(segments.floor(damage.fromOffset())));
         return from < to ? Optional.of(new OffsetRange(from, to)) : Optional.empty();
     }
 
     /** Makes all records that are in the log now count as not cached. They are checked before their next read. */
     public void distrust() {
-        log.cached.forget(log.logEndOffset());
-        log.dropLastWrite();
+        readCache.forget(offsets.logEndOffset());
     }
 
     /** False if the files were compacted or truncated during the read, so that its result no longer applies. */
@@ -185,34 +194,32 @@ public final class ColdReads {
 
     /** True if the offset is in the log, and its records are unchecked or not in memory. */
     private boolean isCold(long offset, int wanted) {
-        if (offset < log.localStartOffset() || offset >= log.logEndOffset()) {
+        if (offset < offsets.localStartOffset() || offset >= offsets.logEndOffset()) {
             return false;
         }
-        int index = log.segments.floor(offset);
-        if (new SegmentPages(log.segments.get(index)).takeFailedRead()) {
+        int index = segments.floor(offset);
+        if (new SegmentPages(segments.get(index)).takeFailedRead()) {
             distrust();
         }
-        return !log.cached.has(offset, wanted, log.environment.cacheClock().age()) || isEvicted(offset, index, wanted);
+        return !readCache.isCached(offset, wanted) || isEvicted(offset, index, wanted);
     }
 
     /** Asks the kernel, unless the records were in memory a moment ago. So readers at the log's end never ask. */
     private boolean isEvicted(long offset, int index, int wanted) {
-        long moment = LogEnvironment.momentAt(log.environment.steadyMs());
-        if (log.justUsed.has(offset, wanted, moment)
-                || !log.environment.disk().pages().canTell()) {
+        if (readCache.wasJustUsed(offset, wanted) || !folder.disk().pages().canTell()) {
             return false;
         }
         try {
-            long toOffset = new SegmentPages(log.segments.get(index)).cachedUpTo(offset, wanted, AHEAD_BYTES_MAX);
+            long toOffset = new SegmentPages(segments.get(index)).cachedUpTo(offset, wanted, AHEAD_BYTES_MAX);
             if (toOffset > offset) {
-                log.justUsed.noteRead(offset, Math.min(toOffset, log.endOfSegment(index)), wanted, moment);
+                readCache.noteResident(offset, Math.min(toOffset, offsets.endOfSegment(index)), wanted);
                 return false;
             }
         } catch (IOException | CorruptLogException refused) {
             // The read meets the same error, and handles it.
             return false;
         }
-        log.cached.noteEvicted(offset);
+        readCache.noteEvicted(offset);
         return true;
     }
 
@@ -222,25 +229,18 @@ public final class ColdReads {
      * @return how many bytes can be read; fewer than asked for if a batch is damaged
      */
     public int ended(ColdRead read) {
-        CacheClock clock = log.environment.cacheClock();
-        clock.passed(read.readBytes());
+        readCache.noteDiskRead(read.readBytes());
         if (!isCurrent(read)) {
             return read.maxBytes();
         }
         if (read.toOffset() > read.fromOffset()) {
-            log.cached.noteRead(read.fromOffset(), read.toOffset(), read.maxBytes(), clock.age());
-            long steadyMs = log.environment.steadyMs();
-            log.justUsed.noteRead(
-                    read.fromOffset(), read.toOffset(), read.maxBytes(), LogEnvironment.momentAt(steadyMs));
-            log.justChecked.noteRead(
-                    read.fromOffset(), read.toOffset(), read.maxBytes(), LogEnvironment.instantAt(steadyMs));
+            readCache.noteLoaded(read.fromOffset(), read.toOffset(), read.maxBytes());
         }
-
         return Math.min(read.goodBytes(), read.maxBytes());
     }
 
     /** The number of changes to the log's files other than appends. */
     public long rewrites() {
-        return flusher.truncations() + log.segments.replacements();
+        return offsets.truncations() + segments.replacements();
     }
 }

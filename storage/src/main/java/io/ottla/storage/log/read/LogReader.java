@@ -3,7 +3,10 @@ package io.ottla.storage.log.read;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.environment.LastWrites;
-import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.LogHealth;
+import io.ottla.storage.log.state.LogOffsets;
+import io.ottla.storage.log.state.ReadCache;
+import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.BatchPlace;
 import io.ottla.storage.segment.LogSegment;
@@ -16,37 +19,43 @@ import java.util.Set;
 
 /** Finds the ranges of files that hold the records for a read. Used by the thread that owns the log. */
 public final class LogReader {
-    private final LogState log;
+    private final Segments segments;
+    private final LogOffsets offsets;
+    private final LogHealth health;
+    private final ReadCache readCache;
 
     // The file position of the last read's upper bound. Many reads share a bound, for example the high watermark.
     private long knownBound = -1;
     private LogSegment knownBoundSegment;
     private int knownBoundPosition;
 
-    public LogReader(LogState log) {
-        this.log = log;
+    public LogReader(Segments segments, LogOffsets offsets, LogHealth health, ReadCache readCache) {
+        this.segments = segments;
+        this.offsets = offsets;
+        this.health = health;
+        this.readCache = readCache;
     }
 
     public ReadResult read(long startOffset, int maxBytes, AtLeast atLeast, long upperBoundOffset) throws IOException {
-        if (startOffset < log.localStartOffset() || startOffset > log.logEndOffset()) {
-            return new ReadResult.OffsetOutOfRange(startOffset, log.localStartOffset(), log.logEndOffset());
+        if (startOffset < offsets.localStartOffset() || startOffset > offsets.logEndOffset()) {
+            return new ReadResult.OffsetOutOfRange(startOffset, offsets.localStartOffset(), offsets.logEndOffset());
         }
-        long bound = Math.min(upperBoundOffset, log.logEndOffset());
-        int index = log.segments.floor(startOffset);
+        long bound = Math.min(upperBoundOffset, offsets.logEndOffset());
+        int index = segments.floor(startOffset);
         while (startOffset < bound
-                && index < log.segments.count()
-                && log.segments.get(index).baseOffset() < bound) {
-            LogSegment segment = log.segments.get(index);
+                && index < segments.count()
+                && segments.get(index).baseOffset() < bound) {
+            LogSegment segment = segments.get(index);
             Optional<BatchPlace> first = segment.find(startOffset);
             if (first.isPresent()) {
-                log.segments.active().expectReaders();
-                log.noteRead();
+                segments.active().expectReaders();
+                readCache.noteReader();
                 return slice(segment, index, first.get(), maxBytes, atLeast, bound);
             }
             // Compaction or a truncation has removed the rest of this segment's records.
             index++;
         }
-        LogSegment active = log.segments.active();
+        LogSegment active = segments.active();
         return LogSlice.empty(active.baseOffset(), active.sizeBytes());
     }
 
@@ -63,16 +72,15 @@ public final class LogReader {
             return LogSlice.empty(segment.baseOffset(), first.position());
         }
         boolean followed =
-                index + 1 < log.segments.count() && log.segments.get(index + 1).baseOffset() < bound;
-        LastWrites.Copy copy =
-                log.environment.lastWrites().covering(log.lastWrite(), segment, first.position(), length);
+                index + 1 < segments.count() && segments.get(index + 1).baseOffset() < bound;
+        LastWrites.Copy copy = readCache.copyOf(segment, first.position(), length);
         return new LogSlice(segment.pinLog(), copy, segment.baseOffset(), first.position(), length, followed);
     }
 
     private int boundPosition(LogSegment segment, int index, long bound) throws IOException {
         boolean endsLater =
-                index + 1 < log.segments.count() && log.segments.get(index + 1).baseOffset() <= bound;
-        if (endsLater || bound == log.logEndOffset()) {
+                index + 1 < segments.count() && segments.get(index + 1).baseOffset() <= bound;
+        if (endsLater || bound == offsets.logEndOffset()) {
             return segment.sizeBytes();
         }
         if (bound != knownBound || segment != knownBoundSegment) {
@@ -90,8 +98,8 @@ public final class LogReader {
     }
 
     public List<AbortedTransaction> abortedIn(long startOffset, LogSlice slice) throws IOException {
-        int index = log.segments.floor(slice.segmentBaseOffset());
-        if (slice.isEmpty() || index < 0 || log.segments.get(index).baseOffset() != slice.segmentBaseOffset()) {
+        int index = segments.floor(slice.segmentBaseOffset());
+        if (slice.isEmpty() || index < 0 || segments.get(index).baseOffset() != slice.segmentBaseOffset()) {
             return List.of();
         }
         return aborted(startOffset, boundOf(slice, index));
@@ -99,23 +107,22 @@ public final class LogReader {
 
     /** All offsets of a slice of the segment at {@code index} are lower than the result. */
     private long boundOf(LogSlice slice, int index) throws IOException {
-        return log.segments
-                .get(index)
+        return segments.get(index)
                 .offsetBoundAt(slice.position() + slice.sizeInBytes())
-                .orElse(log.endOfSegment(index));
+                .orElse(offsets.endOfSegment(index));
     }
 
     public boolean mayLackMarker(long startOffset, LogSlice slice) throws IOException {
         boolean isDoubtful = startOffset
-                        < log.health.rebuild().map(Rebuild::nextOffset).orElse(0L)
-                || log.health.doubtedGaps().stream().anyMatch(gap -> gap.toOffset() > startOffset)
-                || log.health.damage().stream().anyMatch(range -> range.toOffset() > startOffset && endsSegment(range));
+                        < health.rebuild().map(Rebuild::nextOffset).orElse(0L)
+                || health.doubtedGaps().stream().anyMatch(gap -> gap.toOffset() > startOffset)
+                || health.damage().stream().anyMatch(range -> range.toOffset() > startOffset && endsSegment(range));
         if (slice.isEmpty() || !isDoubtful) {
             return false;
         }
-        int index = log.segments.floor(slice.segmentBaseOffset());
+        int index = segments.floor(slice.segmentBaseOffset());
         Set<Long> openProducers = new HashSet<>();
-        log.segments.get(index).forEachBatch(startOffset, boundOf(slice, index), (in, batch, position) -> {
+        segments.get(index).forEachBatch(startOffset, boundOf(slice, index), (in, batch, position) -> {
             if (batch.isControl()) {
                 openProducers.remove(batch.producerId());
             } else if (batch.isTransactional()) {
@@ -127,16 +134,16 @@ public final class LogReader {
 
     /** True if the damage may be a missing or shortened segment. Other damage leaves the transaction index whole. */
     private boolean endsSegment(OffsetRange damage) {
-        return damage.toOffset() >= log.endOfSegment(log.segments.floor(damage.fromOffset()));
+        return damage.toOffset() >= offsets.endOfSegment(segments.floor(damage.fromOffset()));
     }
 
     public List<AbortedTransaction> aborted(long fromOffset, long toOffset) throws IOException {
         List<AbortedTransaction> found = new ArrayList<>();
         boolean complete = false;
-        for (int i = Math.max(0, log.segments.floor(fromOffset));
-                i < log.segments.count() && !complete;
-                i = log.segments.nextWithAborted(i)) {
-            complete = log.segments.get(i).collectAborted(fromOffset, toOffset, found);
+        for (int i = Math.max(0, segments.floor(fromOffset));
+                i < segments.count() && !complete;
+                i = segments.nextWithAborted(i)) {
+            complete = segments.get(i).collectAborted(fromOffset, toOffset, found);
         }
         return found;
     }

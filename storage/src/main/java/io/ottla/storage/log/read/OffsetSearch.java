@@ -1,7 +1,9 @@
 package io.ottla.storage.log.read;
 
+import io.ottla.storage.log.state.LogEpochs;
 import io.ottla.storage.log.state.LogGuard;
-import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.LogOffsets;
+import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.segment.BatchPlace;
 import io.ottla.storage.segment.LegacyMessage;
 import io.ottla.storage.segment.LogSegment;
@@ -33,20 +35,26 @@ public final class OffsetSearch {
     /** The same for time indexes. The first search after a start reads the end of each one that it passes. */
     private static final int INDEXES_READ_MAX = 256;
 
-    private final LogState log;
+    private final Segments segments;
+    private final LogOffsets offsets;
+    private final LogEpochs epochs;
     private final LogGuard guard;
     private long bytesRead;
     private int indexesRead;
 
-    public OffsetSearch(LogState log, LogGuard guard) {
-        this.log = log;
+    public OffsetSearch(Segments segments, LogOffsets offsets, LogEpochs epochs, LogGuard guard) {
+        this.segments = segments;
+        this.offsets = offsets;
+        this.epochs = epochs;
         this.guard = guard;
     }
 
     /** The log's start, with the leader epoch there. */
     public FoundOffset earliest() {
         return new FoundOffset(
-                log.logStartOffset(), -1, log.epochs.at(log.logStartOffset()).orElse(-1));
+                offsets.logStartOffset(),
+                -1,
+                epochs.at(offsets.logStartOffset()).orElse(-1));
     }
 
     /**
@@ -61,10 +69,10 @@ public final class OffsetSearch {
     private TimestampSearch search(long timestampMs, long fromOffset) throws IOException {
         bytesRead = 0;
         indexesRead = 0;
-        long startOffset = Math.max(fromOffset, log.logStartOffset());
-        int first = Math.max(0, log.segments.floor(startOffset));
-        for (int i = first; i < log.segments.count(); i++) {
-            LogSegment segment = log.segments.get(i);
+        long startOffset = Math.max(fromOffset, offsets.logStartOffset());
+        int first = Math.max(0, segments.floor(startOffset));
+        for (int i = first; i < segments.count(); i++) {
+            LogSegment segment = segments.get(i);
             if (!mayLookAt(segment)) {
                 return new TimestampSearch.Unfinished(segment.baseOffset());
             }
@@ -94,8 +102,8 @@ public final class OffsetSearch {
     public OptionalLong loadTimestamps(long fromOffset) {
         return guard.runRepeatable("searching", () -> {
             indexesRead = 0;
-            for (int i = Math.max(0, log.segments.floor(fromOffset)); i < log.segments.count(); i++) {
-                LogSegment segment = log.segments.get(i);
+            for (int i = Math.max(0, segments.floor(fromOffset)); i < segments.count(); i++) {
+                LogSegment segment = segments.get(i);
                 if (!mayLookAt(segment)) {
                     return OptionalLong.of(segment.baseOffset());
                 }
@@ -133,8 +141,8 @@ public final class OffsetSearch {
     }
 
     private Optional<RecordBatch> findBatch(long timestampMs, long fromOffset) throws IOException {
-        for (int i = Math.max(0, log.segments.floor(fromOffset)); i < log.segments.count(); i++) {
-            LogSegment segment = log.segments.get(i);
+        for (int i = Math.max(0, segments.floor(fromOffset)); i < segments.count(); i++) {
+            LogSegment segment = segments.get(i);
             if (mayReach(segment, timestampMs)) {
                 Optional<BatchPlace> place =
                         segment.find(Math.max(segment.offsetFloorOf(timestampMs), fromOffset), timestampMs);
@@ -148,18 +156,17 @@ public final class OffsetSearch {
 
     /** The header of the batch at the log's end; empty if the log is empty, or ends with a gap or damage. */
     public Optional<RecordBatch> lastBatch() {
-        long last = log.logEndOffset() - 1;
-        return last < log.localStartOffset()
+        long last = offsets.logEndOffset() - 1;
+        return last < offsets.localStartOffset()
                 ? Optional.empty()
                 : guard.runRepeatable(
-                        "searching",
-                        () -> log.segments.get(log.segments.floor(last)).headerAt(last));
+                        "searching", () -> segments.get(segments.floor(last)).headerAt(last));
     }
 
     /** The largest timestamp in the last segment that has batches; -1 when there is none. */
     public long lastTimestamp() {
         return guard.runRepeatable("searching", () -> {
-            for (LogSegment segment : log.segments.view().reversed()) {
+            for (LogSegment segment : segments.view().reversed()) {
                 if (segment.sizeBytes() > 0) {
                     return segment.maxTimestamp();
                 }
@@ -174,14 +181,14 @@ public final class OffsetSearch {
     }
 
     private Optional<FoundOffset> findMaxTimestamp() throws IOException {
-        LogSegment newest = log.segments.first();
-        for (LogSegment segment : log.segments.view()) {
+        LogSegment newest = segments.first();
+        for (LogSegment segment : segments.view()) {
             if (segment.maxTimestamp() > newest.maxTimestamp()) {
                 newest = segment;
             }
             if (segment.hasHiddenTimestamps()) {
                 // This fails at the bad sector, which may have the newest record.
-                search(segment, Long.MAX_VALUE, log.logStartOffset());
+                search(segment, Long.MAX_VALUE, offsets.logStartOffset());
             }
         }
         long largest = newest.maxTimestamp();

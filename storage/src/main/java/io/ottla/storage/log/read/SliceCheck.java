@@ -1,7 +1,7 @@
 package io.ottla.storage.log.read;
 
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.LogFolder;
 import io.ottla.storage.segment.BatchPlace;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.FilePool;
@@ -37,9 +37,9 @@ public final class SliceCheck {
     private final boolean isShort;
     private boolean foundDamage;
 
-    SliceCheck(LogState log, LogSegment segment, SegmentCheck.Expected expected, long startOffset, LogSlice slice) {
-        this.disk = log.environment.disk();
-        this.folder = log.folder;
+    SliceCheck(LogFolder folder, LogSegment segment, SegmentCheck.Expected expected, long startOffset, LogSlice slice) {
+        this.disk = folder.disk();
+        this.folder = folder.path();
         this.segment = segment;
         this.facts = segment.facts();
         this.expected = expected;

@@ -6,6 +6,7 @@ import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.Rebuild;
 import io.ottla.storage.log.compact.LogCompactor;
 import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.log.state.LogOffsets;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.Mark;
 import io.ottla.storage.log.state.ProducerAppends;
@@ -28,28 +29,30 @@ public final class LogRebuilds {
     private static final int REPLAY_BYTES_MAX = 64 << 20;
 
     private final LogState log;
+    private final LogOffsets offsets;
     private final LogGuard guard;
     private final LogCompactor compactor;
 
     public LogRebuilds(LogState log, LogGuard guard, LogCompactor compactor) {
         this.log = log;
+        this.offsets = log.offsets();
         this.guard = guard;
         this.compactor = compactor;
     }
 
     /** True if records remain to be taken from the leader. */
     public boolean fetches() {
-        return log.health.rebuild().filter(Rebuild::fetches).isPresent();
+        return log.health().rebuild().filter(Rebuild::fetches).isPresent();
     }
 
     /** Takes all records of a stale log from the leader. A rebuild that does so already keeps its progress. */
     public void fetchAll() {
-        fetchBelow(log.logEndOffset());
+        fetchBelow(offsets.logEndOffset());
     }
 
     /** Begins a rebuild {@link Rebuild#ofSkippedValues of skipped values}. */
     public void fetchSkippedValues() {
-        change(Rebuild.ofSkippedValues(log.logStartOffset(), log.logEndOffset()));
+        change(Rebuild.ofSkippedValues(offsets.logStartOffset(), offsets.logEndOffset()));
     }
 
     /**
@@ -60,14 +63,14 @@ public final class LogRebuilds {
         OffsetRange wanted = repair.wanted();
         if (compactor.isCompacted()) {
             fetchBelow(Math.max(
-                    wanted.toOffset(), Math.min(compactor.marks().get().removedOffset(), log.highWatermark())));
+                    wanted.toOffset(), Math.min(compactor.marks().get().removedOffset(), offsets.highWatermark())));
         } else {
             change(new Rebuild(repair.plan.range().fromOffset(), wanted.toOffset()));
         }
     }
 
     private void fetchBelow(long endOffset) {
-        change(log.health
+        change(log.health()
                 .rebuild()
                 .filter(known -> known.fetches() || known.fetchedEndOffset() == endOffset)
                 .map(known -> new Rebuild(
@@ -75,7 +78,7 @@ public final class LogRebuilds {
                         Math.max(known.fetchedEndOffset(), endOffset),
                         known.cleanedOffset(),
                         known.unfitEndOffset()))
-                .orElse(new Rebuild(log.logStartOffset(), endOffset)));
+                .orElse(new Rebuild(offsets.logStartOffset(), endOffset)));
     }
 
     /**
@@ -84,15 +87,15 @@ public final class LogRebuilds {
      */
     public void startOver() {
         long unfitEndOffset = unfitRange().map(OffsetRange::toOffset).orElse(0L);
-        log.health
+        log.health()
                 .rebuild()
                 .ifPresent(known ->
-                        change(new Rebuild(log.logStartOffset(), known.fetchedEndOffset(), 0, unfitEndOffset)));
+                        change(new Rebuild(offsets.logStartOffset(), known.fetchedEndOffset(), 0, unfitEndOffset)));
     }
 
     /** Keeps the log's own records in the remaining segments. */
     public void stopFetching() {
-        log.health.rebuild().ifPresent(known -> change(new Rebuild(known.nextOffset(), 0)));
+        log.health().rebuild().ifPresent(known -> change(new Rebuild(known.nextOffset(), 0)));
     }
 
     /**
@@ -103,14 +106,14 @@ public final class LogRebuilds {
         if (!fetches()) {
             return Optional.empty();
         }
-        Rebuild known = log.health.rebuild().orElseThrow();
+        Rebuild known = log.health().rebuild().orElseThrow();
         long fromOffset = Math.max(known.nextOffset(), known.cleanedOffset());
         long toOffset =
                 Math.min(known.fetchedEndOffset(), compactor.marks().get().removedOffset());
         if (known.nextOffset() < known.unfitEndOffset()) {
             return Optional.of(new OffsetRange(known.nextOffset(), Math.max(known.unfitEndOffset(), toOffset)));
         }
-        return known.nextOffset() > log.logStartOffset() && fromOffset < toOffset
+        return known.nextOffset() > offsets.logStartOffset() && fromOffset < toOffset
                 ? Optional.of(new OffsetRange(fromOffset, toOffset))
                 : Optional.empty();
     }
@@ -121,14 +124,14 @@ public final class LogRebuilds {
             store(new Rebuild(offset, 0));
             return true;
         } catch (ShortageException shortage) {
-            log.noteShortage(shortage, nowMs);
+            log.folder().noteShortage(shortage, nowMs);
             return false;
         }
     }
 
     /** Notes that a segment is swapped in. Returns false after a shortage; the segment is then written once more. */
     boolean tryToPass(SegmentRepair repair, long sourceCleanedOffset, long nowMs) throws IOException {
-        Rebuild known = log.health.rebuild().orElseThrow();
+        Rebuild known = log.health().rebuild().orElseThrow();
         long baseOffset = repair.plan.segment().baseOffset();
         long endOffset = repair.endOffset();
         boolean isFirst = repair.producers.beginsWithNone(repair.plan);
@@ -136,12 +139,12 @@ public final class LogRebuilds {
         // A lost segment is repaired with the one before it, so the end may lie in the done part.
         Invariant.check(endOffset > baseOffset, "a rebuilt segment has offsets", endOffset, baseOffset);
         try {
-            log.snapshots.deleteWhere(offset -> offset < endOffset && (isFirst || offset > baseOffset));
-            log.snapshots.replace(endOffset, repair.producers.snapshot());
+            log.snapshots().deleteWhere(offset -> offset < endOffset && (isFirst || offset > baseOffset));
+            log.snapshots().replace(endOffset, repair.producers.snapshot());
             store(known.at(endOffset, isFirst ? cleanedOffset : Math.min(known.cleanedOffset(), cleanedOffset)));
             return true;
         } catch (ShortageException shortage) {
-            log.noteShortage(shortage, nowMs);
+            log.folder().noteShortage(shortage, nowMs);
             return false;
         }
     }
@@ -151,13 +154,13 @@ public final class LogRebuilds {
      * written again too; the caller then rolls the log.
      */
     public boolean tryToEnd(long nowMs) {
-        LogSegment active = log.segments.active();
-        boolean isDamaged = log.health.damage().stream().anyMatch(range -> range.toOffset() > active.baseOffset());
-        if (log.health.rebuild().isEmpty() || fetches() || isDamaged || active.sizeBytes() > REPLAY_BYTES_MAX) {
+        LogSegment active = log.segments().active();
+        boolean isDamaged = log.health().damage().stream().anyMatch(range -> range.toOffset() > active.baseOffset());
+        if (log.health().rebuild().isEmpty() || fetches() || isDamaged || active.sizeBytes() > REPLAY_BYTES_MAX) {
             return false;
         }
-        Rebuild known = log.health.rebuild().get();
-        if (known.fetchedEndOffset() == log.logEndOffset() && compactor.isCompacted()) {
+        Rebuild known = log.health().rebuild().get();
+        if (known.fetchedEndOffset() == offsets.logEndOffset() && compactor.isCompacted()) {
             compactor.marks().raiseCleaned(known.cleanedOffset());
         }
         return guard.runRepeatable("repairing", () -> {
@@ -165,9 +168,9 @@ public final class LogRebuilds {
             active.collectAborted(0, Long.MAX_VALUE, listed);
             boolean isIndexRight = replayProducers(active, nowMs).equals(listed);
             if (isIndexRight) {
-                log.markFiles.store(Mark.REBUILD);
-                log.health.noteRebuild(Optional.empty());
-                log.health.noteProducersRebuilt();
+                log.markFiles().store(Mark.REBUILD);
+                log.health().noteRebuild(Optional.empty());
+                log.health().noteProducersRebuilt();
             }
             return isIndexRight;
         });
@@ -176,22 +179,22 @@ public final class LogRebuilds {
     /** Gives the log the producers at its end. Returns the aborted transactions of the active segment. */
     private List<AbortedTransaction> replayProducers(LogSegment active, long nowMs) throws IOException {
         long baseOffset = active.baseOffset();
-        log.snapshots.deleteAfter(baseOffset);
-        ProducerStateTable replayed = log.producers.forReplay();
-        new ProducerReplay(replayed, log.snapshots, log.health)
-                .rebuild(log.segments, Math.min(baseOffset, log.logStartOffset()), baseOffset, nowMs);
+        log.snapshots().deleteAfter(baseOffset);
+        ProducerStateTable replayed = log.producers().forReplay();
+        new ProducerReplay(replayed, log.snapshots(), log.health())
+                .rebuild(log.segments(), Math.min(baseOffset, offsets.logStartOffset()), baseOffset, nowMs);
         List<AbortedTransaction> aborted = new ArrayList<>();
-        active.forEachBatch(baseOffset, log.logEndOffset(), (segment, batch, position) -> {
+        active.forEachBatch(baseOffset, offsets.logEndOffset(), (segment, batch, position) -> {
             ProducerAppends.read(segment, batch, position)
                     .flatMap(replayed::apply)
                     .filter(CompletedTransaction::aborted)
                     .ifPresent(ended -> aborted.add(ProducerAppends.aborted(ended)));
             replayed.advanceTo(batch.nextOffset());
         });
-        replayed.advanceTo(log.logEndOffset());
-        replayed.logStartAdvanced(log.logStartOffset());
-        log.producers.replaceBy(replayed);
-        log.producers.highWatermarkAdvanced(log.highWatermark());
+        replayed.advanceTo(offsets.logEndOffset());
+        replayed.logStartAdvanced(offsets.logStartOffset());
+        log.producers().replaceBy(replayed);
+        log.producers().highWatermarkAdvanced(offsets.highWatermark());
         return aborted;
     }
 
@@ -200,7 +203,7 @@ public final class LogRebuilds {
     }
 
     private void store(Rebuild progress) throws IOException {
-        log.markFiles.store(progress);
-        log.health.noteRebuild(Optional.of(progress));
+        log.markFiles().store(progress);
+        log.health().noteRebuild(Optional.of(progress));
     }
 }

@@ -11,7 +11,9 @@ import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.read.ColdReads;
 import io.ottla.storage.log.read.LogReader;
 import io.ottla.storage.log.state.LogGuard;
+import io.ottla.storage.log.state.LogOffsets;
 import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.log.state.Segments;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
 import java.io.IOException;
@@ -22,6 +24,8 @@ import java.util.stream.IntStream;
 /** Begins and ends the repair of one segment: the next one of a {@link Rebuild}, or else the first damaged one. Made for one call, on the log's thread. */
 public final class LogRepairs {
     private final LogState log;
+    private final Segments segments;
+    private final LogOffsets offsets;
     private final LogGuard guard;
     private final LogFlusher flusher;
     private final LogReader reader;
@@ -36,6 +40,8 @@ public final class LogRepairs {
             LogCompactor compactor,
             ColdReads coldReads) {
         this.log = log;
+        this.segments = log.segments();
+        this.offsets = log.offsets();
         this.guard = guard;
         this.flusher = flusher;
         this.reader = reader;
@@ -45,33 +51,33 @@ public final class LogRepairs {
 
     /** The offsets that are repaired next; empty for a sound log. A rebuild's range may end after the log. */
     public Optional<OffsetRange> due() {
-        return log.health
+        return log.health()
                 .rebuild()
-                .map(progress -> progress.within(log.localStartOffset(), log.logEndOffset())
+                .map(progress -> progress.within(offsets.localStartOffset(), offsets.logEndOffset())
                         .nextOffset())
-                .map(offset -> new OffsetRange(offset, Math.max(offset + 1, log.logEndOffset())))
-                .or(() -> log.health.damage().stream().findFirst());
+                .map(offset -> new OffsetRange(offset, Math.max(offset + 1, offsets.logEndOffset())))
+                .or(() -> log.health().damage().stream().findFirst());
     }
 
     private int index() {
-        return Math.max(0, log.segments.floor(due().orElseThrow().fromOffset()));
+        return Math.max(0, segments.floor(due().orElseThrow().fromOffset()));
     }
 
     /** The end of the segment. */
     public long endOffset() {
-        return log.endOfSegment(index());
+        return offsets.endOfSegment(index());
     }
 
     /** The first offsets in the segment that another replica must deliver. */
     public Optional<OffsetRange> firstWanted() {
         long fromOffset = due().orElseThrow().fromOffset();
         long endOffset = endOffset();
-        return log.health
+        return log.health()
                 .rebuild()
                 .map(progress -> Math.min(progress.fetchedEndOffset(), endOffset))
                 .filter(toOffset -> fromOffset < toOffset)
                 .map(toOffset -> new OffsetRange(fromOffset, toOffset))
-                .or(() -> log.health.damage().stream()
+                .or(() -> log.health().damage().stream()
                         .filter(range -> range.toOffset() > fromOffset && range.fromOffset() < endOffset)
                         .findFirst());
     }
@@ -80,7 +86,7 @@ public final class LogRepairs {
     public void replaceRemovedFile(long baseOffset) {
         guard.run("repairing", () -> {
             flusher.leaveJournal(baseOffset);
-            log.withRoom(log.segments.get(log.segments.floor(baseOffset))::beginAnew);
+            log.withRoom(segments.get(segments.floor(baseOffset))::beginAnew);
             reader.forget();
             return null;
         });
@@ -88,51 +94,51 @@ public final class LogRepairs {
 
     /** True if the log must roll before the repair. */
     public boolean isInActiveSegment() {
-        return index() == log.segments.count() - 1;
+        return index() == segments.count() - 1;
     }
 
     /** Estimates the new segment's size. Lost segments count as large as the one after them. */
     public long sizeBytes() {
-        int sizeBytes = log.segments.get(index()).sizeBytes();
+        int sizeBytes = segments.get(index()).sizeBytes();
         boolean mayBeLost =
                 !isInActiveSegment() && coldReads.damageAt(endOffset() - 1).isPresent();
-        return mayBeLost ? Math.max(sizeBytes, log.segments.get(index() + 1).sizeBytes()) : sizeBytes;
+        return mayBeLost ? Math.max(sizeBytes, segments.get(index() + 1).sizeBytes()) : sizeBytes;
     }
 
     /** Begins the repair. The segment must be closed and on disk, and no compaction may run. */
     public SegmentRepair begin(long nowMs) {
         Invariant.check(!isInActiveSegment() && !compactor.isRunning(), "a repair has its closed segment to itself");
-        SegmentFacts segment = log.segments.get(index()).facts();
-        OffsetRange range = new OffsetRange(Math.max(segment.baseOffset(), log.logStartOffset()), endOffset());
+        SegmentFacts segment = segments.get(index()).facts();
+        OffsetRange range = new OffsetRange(Math.max(segment.baseOffset(), offsets.logStartOffset()), endOffset());
         List<SegmentFacts> earlier = IntStream.range(0, index())
-                .mapToObj(i -> log.segments.get(i).facts())
+                .mapToObj(i -> segments.get(i).facts())
                 .toList();
         RepairPlan plan = new RepairPlan(
-                log.environment.disk(),
-                log.folder,
+                log.folder().disk(),
+                log.folder().path(),
                 segment,
                 earlier,
                 range,
                 damageIn(range),
-                log.health.lastingDamage(),
+                log.health().lastingDamage(),
                 damageIn(range).stream().allMatch(damage -> damage.toOffset() < range.toOffset())
-                        || !log.segmentList.mayLackEnd(segment, range.toOffset()),
-                log.health.rebuild(),
+                        || !log.segmentList().mayLackEnd(segment, range.toOffset()),
+                log.health().rebuild(),
                 followsDivergence(),
-                log.epochs.entries(),
+                log.epochs().entries(),
                 log.config().segments(),
                 coldReads.rewrites());
-        log.health.noteRepairRuns(true);
-        int committedEpoch = log.epochs.at(log.highWatermark() - 1).orElse(0);
+        log.health().noteRepairRuns(true);
+        int committedEpoch = log.epochs().at(offsets.highWatermark() - 1).orElse(0);
         return new SegmentRepair(
                 plan,
                 new RepairedProducers(log, compactor.everCleanedOffset(), nowMs),
-                new DroppedBytes(plan, log.highWatermark(), Math.max(0, committedEpoch), nowMs),
+                new DroppedBytes(plan, offsets.highWatermark(), Math.max(0, committedEpoch), nowMs),
                 compactor.isCompacted());
     }
 
     private boolean followsDivergence() {
-        return log.health
+        return log.health()
                 .rebuild()
                 .filter(progress -> progress.nextOffset() < progress.unfitEndOffset())
                 .filter(progress -> hasDivergedAt(progress.unfitEndOffset()))
@@ -140,12 +146,12 @@ public final class LogRepairs {
     }
 
     private boolean hasDivergedAt(long offset) {
-        return log.cutFiles().stream()
+        return log.cutFiles().all().stream()
                 .anyMatch(file -> file.reason() == CutFile.Reason.DIVERGED && file.firstOffset() == offset);
     }
 
     private List<OffsetRange> damageIn(OffsetRange segment) {
-        return log.health.damage().stream()
+        return log.health().damage().stream()
                 .flatMap(range -> range.within(segment).stream())
                 .toList();
     }
@@ -154,8 +160,8 @@ public final class LogRepairs {
     public boolean isCurrent(SegmentRepair repair) {
         RepairPlan plan = repair.plan;
         return plan.rewrites() == coldReads.rewrites()
-                && !log.isTruncating()
-                && plan.rebuild().equals(log.health.rebuild())
+                && !log.status().isTruncating()
+                && plan.rebuild().equals(log.health().rebuild())
                 && plan.damage().equals(damageIn(plan.range()));
     }
 
@@ -185,7 +191,7 @@ public final class LogRepairs {
      */
     public boolean finish(SegmentRepair repair, long cleanedOffset, long nowMs) {
         Invariant.check(isCurrent(repair), "a repair replaces only the segment that it has read");
-        log.health.noteRepairRuns(false);
+        log.health().noteRepairRuns(false);
         LogRebuilds rebuilds = new LogRebuilds(log, guard, compactor);
         OffsetRange range = repair.plan.range();
         return guard.runBeside("repairing", () -> {
@@ -199,36 +205,37 @@ public final class LogRepairs {
                 repair.dropped.discard();
                 return false;
             }
-            repair.dropped.files().forEach(log::addCutFile);
-            repair.otherEpochs.forEach((epoch, offsets) -> log.epochs.correct(offsets, epoch));
+            repair.dropped.files().forEach(log.cutFiles()::add);
+            repair.otherEpochs.forEach((epoch, batches) -> log.epochs().correct(batches, epoch));
             if (repair.endOffset() < repair.plan.range().toOffset()) {
                 addEmptySegmentAfter(repair, nowMs);
             }
             // The ledger must not forget the damage while a power failure can bring it back.
-            log.environment.disk().forceDirectory(log.folder);
-            log.segmentList.force();
+            log.folder().forceNames();
+            log.segmentList().force();
 
-            log.health.noteRepaired(new OffsetRange(range.fromOffset(), repair.endOffset()));
+            log.health().noteRepaired(new OffsetRange(range.fromOffset(), repair.endOffset()));
             compactor.noteRepaired();
-            return log.health.rebuild().isEmpty() || rebuilds.tryToPass(repair, cleanedOffset, nowMs);
+            return log.health().rebuild().isEmpty() || rebuilds.tryToPass(repair, cleanedOffset, nowMs);
         });
     }
 
     /** Gives the remaining lost records a segment, which the next repair fills. */
     private void addEmptySegmentAfter(SegmentRepair repair, long nowMs) throws IOException {
-        log.segmentList.beforePlaceholder(repair.endOffset());
+        log.segmentList().beforePlaceholder(repair.endOffset());
         try {
-            log.snapshots.replace(repair.endOffset(), repair.producers.snapshot());
-            log.segments.insert(LogSegment.create(log.environment.files(), log.folder, repair.endOffset(), nowMs, 0));
+            log.snapshots().replace(repair.endOffset(), repair.producers.snapshot());
+            segments.insert(
+                    LogSegment.create(log.environment().files(), log.folder().path(), repair.endOffset(), nowMs, 0));
         } catch (ShortageException shortage) {
             // The next repair writes the same segment again, and comes here once more.
-            log.noteShortage(shortage, nowMs);
+            log.folder().noteShortage(shortage, nowMs);
         }
     }
 
     /** Deletes the files of a repair. None of its steps may be running. */
     public void discard(SegmentRepair repair) {
-        log.health.noteRepairRuns(false);
+        log.health().noteRepairRuns(false);
         guard.runBeside("repairing", () -> {
             new SegmentSwap(log, flusher, reader, repair.plan.segment()).discard();
             repair.dropped.discard();

@@ -38,14 +38,15 @@ final class RepairedProducers {
 
     /** Called on the log's thread. */
     RepairedProducers(LogState log, long cleanedOffset, long nowMs) {
-        this.replayed = log.producers.forReplay();
-        this.snapshots = new ProducerSnapshotFiles(log.environment.disk(), log.folder, log.snapshots.offsets());
-        this.expirationMs = log.producers.settings().producerIdExpirationMs();
+        this.replayed = log.producers().forReplay();
+        this.snapshots = new ProducerSnapshotFiles(
+                log.folder().disk(), log.folder().path(), log.snapshots().offsets());
+        this.expirationMs = log.producers().settings().producerIdExpirationMs();
         this.nowMs = nowMs;
         this.cleanedOffset = cleanedOffset;
-        this.mayHaveMissedBatches = log.health.hiddenEndOffset() > 0;
-        this.hasRemotePart = log.hasRemotePart();
-        this.logStartOffset = log.logStartOffset();
+        this.mayHaveMissedBatches = log.health().hiddenEndOffset() > 0;
+        this.hasRemotePart = log.offsets().hasRemotePart();
+        this.logStartOffset = log.offsets().logStartOffset();
     }
 
     /** Loads the state at the segment's start. Returns false if only tiered storage has it. */

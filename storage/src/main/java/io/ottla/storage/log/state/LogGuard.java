@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.LongSupplier;
 
 /**
  * Runs the disk operations of one {@code PartitionLog}, and reacts to their errors. Each operation is a {@link Step}.
@@ -27,9 +26,10 @@ import java.util.function.LongSupplier;
  */
 public final class LogGuard {
     private final LogState log;
+    private final LogStatus status;
+    private final LogOffsets offsets;
     private final Staging staging;
     private final Undo undo;
-    private final LongSupplier recoveryPoint;
     /** True if the files may contain parts of a failed append. */
     private boolean unsettled;
     /**
@@ -38,11 +38,12 @@ public final class LogGuard {
      */
     private OptionalLong unstableBefore = OptionalLong.empty();
 
-    public LogGuard(LogState log, Staging staging, Undo undo, LongSupplier recoveryPoint) {
+    public LogGuard(LogState log, Staging staging, Undo undo) {
         this.log = log;
+        this.status = log.status();
+        this.offsets = log.offsets();
         this.staging = staging;
         this.undo = undo;
-        this.recoveryPoint = recoveryPoint;
     }
 
     /** The batches that are not written yet. */
@@ -80,10 +81,10 @@ public final class LogGuard {
      * be restored yet.
      */
     public void begin(String doing) {
-        log.checkUsable();
-        if (log.isTruncating()) {
+        status.checkUsable();
+        if (status.isTruncating()) {
             resumeTruncation(() -> {
-                log.runTruncationSteps();
+                status.runTruncationSteps();
                 return null;
             });
         }
@@ -92,20 +93,20 @@ public final class LogGuard {
         } catch (ShortageException still) {
             throw shortage(doing, still);
         } catch (IOException lost) {
-            throw log.fail("undoing a failed write to", lost);
+            throw status.fail("undoing a failed write to", lost);
         }
     }
 
     /** Runs the {@link TruncationSteps} up to their next fsync, and returns that fsync. Empty if no step is left. */
     public Optional<BackgroundWrite> advanceTruncation(long nowMs) {
-        log.checkUsable();
-        return log.isTruncating() ? resumeTruncation(log.truncationSteps(nowMs)::advance) : Optional.empty();
+        status.checkUsable();
+        return status.isTruncating() ? resumeTruncation(status.truncationSteps(nowMs)::advance) : Optional.empty();
     }
 
     /** Runs all {@link TruncationSteps} on this thread. Any error, even a shortage, ends the use of the log. */
     public void completeTruncation() {
         runBeside("truncating", () -> {
-            log.runTruncationSteps();
+            status.runTruncationSteps();
             return null;
         });
     }
@@ -113,8 +114,8 @@ public final class LogGuard {
     /** The steps wait while no file can be opened, since a change that fails halfway ends the use of the log. */
     private <T> T resumeTruncation(Step<T> steps) {
         try {
-            if (!log.environment.files().canOpen(log.folder.resolve(PartitionMetadataFile.NAME))) {
-                throw new OutOfFilesException(log.folder, null);
+            if (!log.environment().files().canOpen(log.folder().resolve(PartitionMetadataFile.NAME))) {
+                throw new OutOfFilesException(log.folder().path(), null);
             }
             return steps.run();
         } catch (ShortageException passing) {
@@ -135,7 +136,7 @@ public final class LogGuard {
      * shortage, ends the use of the log.
      */
     public <T> T runBeside(String doing, Step<T> step) {
-        log.checkUsable();
+        status.checkUsable();
         try {
             return step.run();
         } catch (IOException refused) {
@@ -148,7 +149,7 @@ public final class LogGuard {
         run("truncating", () -> {
             staging.discard();
             removal.run();
-            staging.restartAt(log.logEndOffset());
+            staging.restartAt(offsets.logEndOffset());
             return null;
         });
     }
@@ -161,10 +162,10 @@ public final class LogGuard {
 
     /** Like {@link #runRepeatable}, for a step that only reads records. The step need not wait for a truncation. */
     public <T> T read(Step<T> step) {
-        if (!log.isTruncating()) {
+        if (!status.isTruncating()) {
             return runRepeatable("reading", step);
         }
-        log.checkUsable();
+        status.checkUsable();
         return repeatable("reading", step);
     }
 
@@ -173,13 +174,14 @@ public final class LogGuard {
             return step.run();
         } catch (ShortageException shortage) {
             if (shortage instanceof OutOfFilesException) {
-                log.environment.files().closeAll();
+                log.environment().files().closeAll();
             }
             throw shortage(doing, shortage);
         } catch (NoSuchFileException missing) {
             Damage damage =
                     Damage.ofMissingFile(missing).filter(this::isRepairable).orElseThrow(() -> giveUp(doing, missing));
-            throw new MissingSegmentFile(log.logDir(), doing + " " + log.partition, missing, damage);
+            throw new MissingSegmentFile(
+                    log.folder().logDir(), doing + " " + log.folder().partition(), missing, damage);
         } catch (IOException refused) {
             throw giveUp(doing, refused);
         }
@@ -187,10 +189,10 @@ public final class LogGuard {
 
     /** A repair replaces only a segment that is closed and flushed, and a flush needs all of the segment's files. */
     private boolean isRepairable(Damage damage) {
-        int index = log.segments.floor(damage.fromOffset());
-        return log.health.isRepairable()
-                && index < log.segments.count() - 1
-                && log.endOfSegment(index) <= recoveryPoint.getAsLong();
+        int index = log.segments().floor(damage.fromOffset());
+        return log.health().isRepairable()
+                && index < log.segments().count() - 1
+                && offsets.endOfSegment(index) <= offsets.recoveryPoint();
     }
 
     /** Like {@link #runRepeatable}, for a step without a result. */
@@ -218,9 +220,9 @@ public final class LogGuard {
         }
         staging.discard();
         // The undoing may have to wait. Meanwhile, a mirror or a restore must not take the dropped batches for staged.
-        staging.restartAt(log.logEndOffset());
-        log.noteShortage(shortage, staging.lastStagedMs());
-        unstableBefore = log.producers.firstUnstableOffset();
+        staging.restartAt(offsets.logEndOffset());
+        log.folder().noteShortage(shortage, staging.lastStagedMs());
+        unstableBefore = log.producers().firstUnstableOffset();
         unsettled = true;
         try {
             settle();
@@ -229,31 +231,31 @@ public final class LogGuard {
             refused.addSuppressed(still);
         } catch (IOException lost) {
             lost.addSuppressed(refused);
-            return log.fail("undoing a failed write to", lost);
+            return status.fail("undoing a failed write to", lost);
         }
         return shortage(doing, shortage);
     }
 
     /** Clients that read only committed records get the records below this offset. */
     public long lastStableOffset() {
-        OptionalLong unstable = unsettled ? unstableBefore : log.producers.firstUnstableOffset();
-        return Math.clamp(unstable.orElse(log.highWatermark()), log.logStartOffset(), log.highWatermark());
+        OptionalLong unstable = unsettled ? unstableBefore : log.producers().firstUnstableOffset();
+        return Math.clamp(unstable.orElse(offsets.highWatermark()), offsets.logStartOffset(), offsets.highWatermark());
     }
 
     private void settle() throws IOException {
         if (unsettled) {
             undo.takeBackUnwritten(staging.lastStagedMs());
-            staging.restartAt(log.logEndOffset());
+            staging.restartAt(offsets.logEndOffset());
             unsettled = false;
         }
     }
 
     private StorageFailure giveUp(String doing, IOException refused) {
         staging.discard();
-        return log.fail(doing, refused);
+        return status.fail(doing, refused);
     }
 
     private Shortage shortage(String doing, ShortageException cause) {
-        return new Shortage(log.logDir(), doing + " " + log.partition, cause);
+        return new Shortage(log.folder().logDir(), doing + " " + log.folder().partition(), cause);
     }
 }

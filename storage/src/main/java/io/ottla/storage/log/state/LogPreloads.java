@@ -13,7 +13,7 @@ import java.util.List;
  * Lists the pages that a roll or a deletion of segments will use. These steps are so rare that the pages have left the
  * cache. The log's thread would wait for each page behind all queued writes, often for 100 ms. Used by the log's thread.
  */
-public record LogPreloads(LogState log) {
+public record LogPreloads(LogFolder folder) {
     /** Preloads begin in the last eighth of a segment. */
     private static final int SEGMENT_PER_ROOM_MAX = 8;
 
@@ -29,8 +29,8 @@ public record LogPreloads(LogState log) {
         return room < passedRoom && passedRoom >= ROOM_BYTES_MIN && room < segmentBytes / SEGMENT_PER_ROOM_MAX;
     }
 
-    public Preload ofRoll() {
-        return with(new SegmentPages(log.segments.active()).usedByRoll());
+    public Preload ofRoll(LogSegment active) {
+        return with(new SegmentPages(active).usedByRoll());
     }
 
     /** @param toConfirm the segments whose age is confirmed before they go. All others are deleted unread */
@@ -44,7 +44,7 @@ public record LogPreloads(LogState log) {
 
     private Preload with(List<FileEnd> ofSegments) {
         List<FileEnd> files = new ArrayList<>(ofSegments);
-        files.add(FileEnd.forAppend(log.folder.resolve(SegmentFileName.LIST)));
-        return new Preload(log.environment.disk().pages(), log.folder, files);
+        files.add(FileEnd.forAppend(folder.resolve(SegmentFileName.LIST)));
+        return new Preload(folder.disk().pages(), folder.path(), files);
     }
 }

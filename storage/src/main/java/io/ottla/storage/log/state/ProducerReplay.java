@@ -31,10 +31,10 @@ public final class ProducerReplay implements BatchVisitor {
 
     /** The producers of a log at an earlier offset, with those that have expired since. */
     public static ProducerSnapshot stateAt(LogState log, long offset) throws IOException {
-        ProducerStateTable then = new ProducerStateTable(log.partition, ProducerSettings.DEFAULTS);
+        ProducerStateTable then = new ProducerStateTable(log.folder().partition(), ProducerSettings.DEFAULTS);
         then.useArrivals(log.marks().arrivals());
-        new ProducerReplay(then, log.snapshots, new LogHealth(LogCondition.SOUND))
-                .rebuild(log.segments, log.logStartOffset(), offset, 0);
+        new ProducerReplay(then, log.snapshots(), new LogHealth(LogCondition.SOUND))
+                .rebuild(log.segments(), log.offsets().logStartOffset(), offset, 0);
         return then.snapshot();
     }
 

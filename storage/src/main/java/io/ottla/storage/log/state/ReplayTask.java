@@ -40,24 +40,26 @@ public final class ReplayTask {
     private boolean isComplete;
 
     private ReplayTask(LogState log, List<LogSegment> segments, long endOffset, long nowMs) {
-        this.folder = log.folder;
+        this.folder = log.folder().path();
         this.segments = segments.stream().map(LogSegment::facts).toList();
-        this.snapshotOffset = log.snapshots.floor(endOffset);
-        this.logStartOffset = log.logStartOffset();
+        this.snapshotOffset = log.snapshots().floor(endOffset);
+        this.logStartOffset = log.offsets().logStartOffset();
         this.endOffset = endOffset;
         this.nowMs = nowMs;
-        this.producers = log.producers.forReplay();
+        this.producers = log.producers().forReplay();
     }
 
     /** Empty if a truncation to {@code endOffset} has little to read. */
     public static Optional<ReplayTask> before(long endOffset, LogState log, long nowMs) {
-        long fromOffset = log.snapshots.floor(endOffset).orElse(log.logStartOffset());
-        if (fromOffset >= endOffset || log.producers.canUndoFrom(endOffset)) {
+        long fromOffset = log.snapshots().floor(endOffset).orElse(log.offsets().logStartOffset());
+        if (fromOffset >= endOffset || log.producers().canUndoFrom(endOffset)) {
             return Optional.empty();
         }
-        List<LogSegment> read = log.segments
+        List<LogSegment> read = log.segments()
                 .view()
-                .subList(Math.max(0, log.segments.floor(fromOffset)), log.segments.floor(endOffset - 1) + 1);
+                .subList(
+                        Math.max(0, log.segments().floor(fromOffset)),
+                        log.segments().floor(endOffset - 1) + 1);
         return read.stream().mapToLong(LogSegment::sizeBytes).sum() < BYTES_MIN
                 ? Optional.empty()
                 : Optional.of(new ReplayTask(log, read, endOffset, nowMs));
@@ -88,13 +90,13 @@ public final class ReplayTask {
     /** Gives the truncated log its producers. Returns false if the task has not found them. */
     public boolean restoreIn(LogState log) {
         Invariant.check(
-                endOffset == log.logEndOffset(),
+                endOffset == log.offsets().logEndOffset(),
                 "producers are restored at the log's end",
                 endOffset,
-                log.logEndOffset());
+                log.offsets().logEndOffset());
         if (isComplete) {
-            log.producers.replaceBy(producers);
-            health.damage().forEach(range -> log.health.noteDamage(range.fromOffset(), range.toOffset()));
+            log.producers().replaceBy(producers);
+            health.damage().forEach(range -> log.health().noteDamage(range.fromOffset(), range.toOffset()));
         }
         return isComplete;
     }

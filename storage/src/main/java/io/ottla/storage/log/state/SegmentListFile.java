@@ -27,20 +27,23 @@ import java.util.SortedMap;
  * </pre>
  */
 public final class SegmentListFile {
-    private final LogState log;
+    private final LogFolder folder;
+    private final Segments segments;
+    private final LogHealth health;
+    private final Unflushed unflushed;
 
     /** Null while the log needs none. */
     private SegmentList list;
 
-    private boolean isUnforced;
-
     /** The last step of a roll on another thread, which lists the new segment; null if there is none. */
     private BackgroundWrite listing;
 
-    SegmentListFile(LogState log, RecoveredFiles found) {
-        this.log = log;
+    SegmentListFile(LogFolder folder, Segments segments, LogHealth health, Unflushed unflushed, RecoveredFiles found) {
+        this.folder = folder;
+        this.segments = segments;
+        this.health = health;
+        this.unflushed = unflushed;
         this.list = found.list().orElse(null);
-        this.isUnforced = list != null && !found.unchanged();
     }
 
     /**
@@ -49,11 +52,11 @@ public final class SegmentListFile {
      */
     public void afterRoll(LogSegment next, BackgroundWrite roll) {
         if (isKept()) {
-            List<String> lines = linesOfEnd(Entry.ofSize(log.segments.active().sizeBytes()));
+            List<String> lines = linesOfEnd(Entry.ofSize(segments.active().sizeBytes()));
             lines.add(Entry.GROWING.lineAt(next.baseOffset()));
             listing = new BackgroundWrite();
             listing.add(() -> change(lines, false), () -> {});
-            roll.add(listing::run, () -> isUnforced = true);
+            roll.add(listing::run, unflushed::noteSegmentListChanged);
         }
     }
 
@@ -61,11 +64,11 @@ public final class SegmentListFile {
     private List<String> linesOfEnd(Entry ofActive) {
         int first = list.entries().isEmpty()
                 ? 0
-                : Math.max(0, log.segments.floor(list.entries().lastKey()));
+                : Math.max(0, segments.floor(list.entries().lastKey()));
         List<String> lines = new ArrayList<>();
-        lines.add(SegmentList.removal(log.segments.get(first).baseOffset(), Long.MAX_VALUE));
-        for (LogSegment segment : log.segments.view().subList(first, log.segments.count())) {
-            Entry entry = segment == log.segments.active() ? ofActive : Entry.ofSize(segment.sizeBytes());
+        lines.add(SegmentList.removal(segments.get(first).baseOffset(), Long.MAX_VALUE));
+        for (LogSegment segment : segments.view().subList(first, segments.count())) {
+            Entry entry = segment == segments.active() ? ofActive : Entry.ofSize(segment.sizeBytes());
             lines.addAll(SegmentList.linesOf(segment.facts(), entry));
         }
         return lines;
@@ -76,10 +79,10 @@ public final class SegmentListFile {
         if (!isKept()) {
             return;
         }
-        if (list.entries().firstKey() == log.segments.first().baseOffset() && endsElsewhere()) {
+        if (list.entries().firstKey() == segments.first().baseOffset() && endsElsewhere()) {
             change(linesOfEnd(Entry.GROWING), true);
         } else {
-            append(List.of(SegmentList.removal(0, log.segments.first().baseOffset() - 1)));
+            append(List.of(SegmentList.removal(0, segments.first().baseOffset() - 1)));
         }
     }
 
@@ -93,7 +96,7 @@ public final class SegmentListFile {
     /** Adds the fsync of the file to a truncation. */
     public void forceIn(TruncationSteps steps) {
         if (isKept()) {
-            steps.sync(() -> Fsync.ifPresent(log.environment.disk(), log.folder.resolve(SegmentFileName.LIST)));
+            steps.sync(() -> Fsync.ifPresent(folder.disk(), folder.resolve(SegmentFileName.LIST)));
         }
     }
 
@@ -101,12 +104,12 @@ public final class SegmentListFile {
     public void delete() throws IOException {
         if (isKept()) {
             list = null;
-            log.environment.disk().delete(log.folder.resolve(SegmentFileName.LIST));
+            folder.disk().delete(folder.resolve(SegmentFileName.LIST));
         }
     }
 
     private boolean endsElsewhere() {
-        return list.entries().lastKey() != log.segments.active().baseOffset();
+        return list.entries().lastKey() != segments.active().baseOffset();
     }
 
     /**
@@ -133,19 +136,19 @@ public final class SegmentListFile {
     /** Lists a new segment, or writes a list that is overdue after a move or a shortage. Usually costs a few comparisons. */
     public void afterWrite() throws IOException {
         boolean isNeeded =
-                list != null || log.segments.count() > 1 || log.segments.first().baseOffset() > 0;
+                list != null || segments.count() > 1 || segments.first().baseOffset() > 0;
         if (!isNeeded || !isKept()) {
             return;
         }
         if (!list.isStored() || endsElsewhere()) {
             append(linesOfEnd(Entry.GROWING));
-            log.noteNamesChanged();
+            unflushed.noteNamesChanged();
         }
         Invariant.check(
-                list.entries().size() >= log.segments.count(),
+                list.entries().size() >= segments.count(),
                 "the list has all segments of the log",
                 list.entries().size(),
-                log.segments.count());
+                segments.count());
     }
 
     /** Leaves the list in one piece, which earlier releases can read, with the checksum of the last transaction index. */
@@ -153,16 +156,16 @@ public final class SegmentListFile {
         if (!isKept()) {
             return;
         }
-        for (LogSegment segment : log.segments.view()) {
+        for (LogSegment segment : segments.view()) {
             Entry entry = list.entries().get(segment.baseOffset());
             Invariant.check(entry != null, "each segment is listed", segment.facts());
-            if (entry.equals(Entry.UNVERIFIED) && !log.health.mayLackRecords()) {
+            if (entry.equals(Entry.UNVERIFIED) && !health.mayLackRecords()) {
                 list.entries().put(segment.baseOffset(), Entry.ofSize(segment.sizeBytes()));
             }
         }
         list.apply(linesOfEnd(Entry.GROWING));
-        list.writeWhole(log.environment.disk(), log.folder, false);
-        isUnforced = true;
+        list.writeWhole(folder.disk(), folder.path(), false);
+        unflushed.noteSegmentListChanged();
     }
 
     /**
@@ -177,16 +180,9 @@ public final class SegmentListFile {
         return listed.size() != 1 || listed.firstEntry().getValue().sizeBytes() != segment.sizeBytes();
     }
 
-    /** Returns true if the next flush must force the file. */
-    public boolean takeUnforced() {
-        boolean wasUnforced = isUnforced;
-        isUnforced = false;
-        return wasUnforced;
-    }
-
     /** Forces the file on this thread. */
     public void force() throws IOException {
-        if (log.segments.count() > 0 && isKept()) {
+        if (segments.count() > 0 && isKept()) {
             change(List.of(), true);
         }
     }
@@ -197,7 +193,7 @@ public final class SegmentListFile {
             listing.cancel();
             listing = null;
         }
-        if (list == null && log.health.isRepairable() && log.segments.count() > 0) {
+        if (list == null && health.isRepairable() && segments.count() > 0) {
             list = new SegmentList();
             list.noteComplete();
             list.apply(linesOfEnd(Entry.GROWING));
@@ -207,11 +203,11 @@ public final class SegmentListFile {
 
     private void append(List<String> lines) throws IOException {
         change(lines, false);
-        isUnforced = true;
+        unflushed.noteSegmentListChanged();
     }
 
     /** May run on another thread. */
     private void change(List<String> lines, boolean forces) throws IOException {
-        list.change(lines, log.environment.disk(), log.folder, forces);
+        list.change(lines, folder.disk(), folder.path(), forces);
     }
 }

@@ -24,7 +24,7 @@ import java.util.Queue;
  * remaining steps itself ({@link LogGuard#begin}). Belongs to the log's thread.
  */
 public final class TruncationSteps implements FileSteps {
-    private final LogState log;
+    private final LogStatus status;
     private final Queue<Entry> entries = new ArrayDeque<>();
     private final List<LogSegment> removedSegments = new ArrayList<>();
     private long nowMs;
@@ -34,8 +34,8 @@ public final class TruncationSteps implements FileSteps {
 
     private record Entry(Step step, boolean isSync) {}
 
-    TruncationSteps(LogState log, long nowMs) {
-        this.log = log;
+    TruncationSteps(LogStatus status, long nowMs) {
+        this.status = status;
         this.nowMs = nowMs;
     }
 
@@ -79,11 +79,11 @@ public final class TruncationSteps implements FileSteps {
             try {
                 entries.remove().step().run();
             } catch (ShortageException halfway) {
-                throw log.fail("truncating", halfway);
+                throw status.fail("truncating", halfway);
             }
         }
         if (entries.isEmpty()) {
-            log.dropTruncationSteps();
+            status.dropTruncationSteps();
             return Optional.empty();
         }
         running = new BackgroundWrite();

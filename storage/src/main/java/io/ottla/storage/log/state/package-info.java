@@ -1,10 +1,7 @@
 /**
- * What the parts of one log share: its segments, offsets, producers and leader epochs, in {@code LogState}. Their
- * disk operations run under {@code LogGuard}, which reacts to errors. Only the log's own packages use these two.
- *
- * <pre>
- *   logStartOffset ... highWatermark ... logEndOffset ... (staged)
- *          recoveryPoint is at most logEndOffset; records below recoveryPoint are flushed to disk
- * </pre>
+ * The parts of one open log, which {@code LogState} lists. For example, {@code LogOffsets} keeps the offsets in order,
+ * {@code Unflushed} collects the work of the next flush, and {@code ReadCache} tells which records are in memory. Disk
+ * operations on the parts run under {@code LogGuard}, which reacts to errors. Only the log's own packages use {@code
+ * LogState} and {@code LogGuard}.
  */
 package io.ottla.storage.log.state;

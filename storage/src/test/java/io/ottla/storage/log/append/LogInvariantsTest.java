@@ -9,9 +9,9 @@ import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.LogTestBed;
 import io.ottla.storage.log.cut.LogTruncation;
 import io.ottla.storage.log.environment.LogEnvironment;
-import io.ottla.storage.log.flush.FlushTask;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.state.LogHealth;
+import io.ottla.storage.log.state.LogOffsets;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.log.state.RecoveredLog;
 import io.ottla.storage.producer.AppendOrigin;
@@ -32,22 +32,23 @@ class LogInvariantsTest {
     private final RecoveredLog found = bed.recover(0, 0, true);
     private final LogEnvironment environment =
             new LogEnvironment(new FilePool(bed.disk, 8), bed.deletions, new Random(1));
-    private final LogState log = new LogState(found, bed.config(), environment);
-    private final LogFlusher flusher = new LogFlusher(log, 0, bed.nowMs);
+    private final LogState log = LogState.of(found, bed.config(), environment);
+    private final LogOffsets offsets = log.offsets();
+    private final LogFlusher flusher = new LogFlusher(log, bed.nowMs);
     private final LogAppender appender = new LogAppender(log, flusher);
     private final LogTruncation truncation = new LogTruncation(log, flusher);
 
     @Test
     void aWriteMovesTheLogEndForward() throws IOException {
         appender.stage(bed.batch("a"), new AppendRequest(AppendOrigin.CLIENT, 0, bed.nowMs));
-        log.moveEndTo(1);
+        offsets.advanceEndTo(1);
         assertBroken(appender::write, "a write moves the log's end forward (found 1, compared with 1)");
-        assertThat(log.segments.active().sizeBytes()).isZero();
+        assertThat(log.segments().active().sizeBytes()).isZero();
     }
 
     @Test
     void aSegmentBeginsWhereTheLastOneHasEnded() {
-        log.moveEndTo(5);
+        offsets.advanceEndTo(5);
         assertBroken(() -> appender.writer().roll(4, bed.nowMs), "a segment begins where the last one has ended");
     }
 
@@ -59,34 +60,44 @@ class LogInvariantsTest {
 
     @Test
     void segmentsHaveRisingBaseOffsets() {
-        assertBroken(() -> log.segments.add(segment(0)), "higher base offset");
+        assertBroken(() -> log.segments().add(segment(0)), "higher base offset");
     }
 
     @Test
     void eachSegmentIsListed() throws IOException {
-        log.health.watch(() -> {});
+        log.health().watch(() -> {});
         appender.skipTo(5, bed.nowMs);
-        log.segments.insert(segment(3));
+        log.segments().insert(segment(3));
 
-        assertBroken(log.segmentList::afterWrite, "the list has all segments");
-        assertBroken(log.segmentList::atClose, "each segment is listed");
+        assertBroken(log.segmentList()::afterWrite, "the list has all segments");
+        assertBroken(log.segmentList()::atClose, "each segment is listed");
     }
 
     @Test
     void aCompactedSegmentBeginsWhereTheReplacedOnesDo() {
-        assertBroken(() -> log.segments.replace(0, 0, segment(0)), "at least one segment");
-        assertBroken(() -> log.segments.replace(0, 1, segment(3)), "where the replaced ones do");
+        assertBroken(() -> log.segments().replace(0, 0, segment(0)), "at least one segment");
+        assertBroken(() -> log.segments().replace(0, 1, segment(3)), "where the replaced ones do");
     }
 
     @Test
-    void theRecoveryPointIsNeverAboveTheLogEnd() throws IOException {
-        assertBroken(() -> new LogFlusher(log, 1, bed.nowMs), "the recovery point");
-        log.moveEndTo(2);
-        FlushTask task = flusher.begin(2).orElseThrow();
-        task.run();
-        log.moveEndTo(1);
-        assertBroken(() -> flusher.complete(task), "a flush never reaches above the log's end");
-        assertThat(flusher.recoveryPoint()).isZero();
+    void theRecoveryPointIsNeverAboveTheLogEnd() {
+        assertBroken(() -> LogState.of(found(0, 1, 0), bed.config(), environment), "the recovery point");
+        assertBroken(() -> offsets.noteFlushed(1), "the recovery point");
+        assertThat(offsets.recoveryPoint()).isZero();
+    }
+
+    @Test
+    void onlyATruncationLowersTheLogEnd() {
+        offsets.advanceEndTo(2);
+        assertBroken(() -> offsets.advanceEndTo(1), "the log's end moves forward");
+        assertBroken(() -> offsets.truncateTo(3), "a truncation lowers the log's end");
+    }
+
+    @Test
+    void onlyATruncationLowersTheLogStart() {
+        offsets.advanceEndTo(2);
+        offsets.advanceStartTo(2);
+        assertBroken(() -> offsets.advanceStartTo(1), "the log's start moves forward");
     }
 
     @Test
@@ -97,26 +108,27 @@ class LogInvariantsTest {
     @Test
     void theLogStartIsNeverAboveItsEnd() {
         assertBroken(() -> truncation.startAt(1), "the log's start");
-        assertBroken(() -> new LogState(found(1, 0), bed.config(), environment), "the log's start");
+        assertBroken(() -> LogState.of(found(1, 0, 0), bed.config(), environment), "the log's start");
     }
 
     @Test
     void theLastSegmentBeginsAtTheLogEndOrBefore() {
-        assertBroken(() -> new LogState(found(-1, -1), bed.config(), environment), "the last segment");
+        assertBroken(() -> LogState.of(found(-1, -1, -1), bed.config(), environment), "the last segment");
     }
 
     @Test
     void aCutShortensTheSegment() {
         SegmentEnd end = new SegmentEnd(0, 10, 0, false, null, List.of());
-        assertBroken(() -> log.segments.active().cutOff(end), "a cut shortens the segment");
+        assertBroken(() -> log.segments().active().cutOff(end), "a cut shortens the segment");
     }
 
     private LogSegment segment(long baseOffset) {
         return new LogSegment(environment.files(), bed.folder, SegmentFacts.empty(baseOffset), bed.nowMs, 0);
     }
 
-    private RecoveredLog found(long logStartOffset, long logEndOffset) {
-        LogCheckpoint checkpoint = LogCheckpoint.NONE.withLogStartOffset(logStartOffset);
+    private RecoveredLog found(long logStartOffset, long recoveryPoint, long logEndOffset) {
+        LogCheckpoint checkpoint =
+                LogCheckpoint.NONE.withLogStartOffset(logStartOffset).withRecoveryPoint(recoveryPoint);
         return new RecoveredLog(
                 found.partition(),
                 found.files(),
