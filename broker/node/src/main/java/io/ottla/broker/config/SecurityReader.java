@@ -1,6 +1,6 @@
 package io.ottla.broker.config;
 
-import io.ottla.broker.net.tls.HttpsSockets;
+import io.ottla.broker.net.tls.ClientTls;
 import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.plugins.PluginLogin;
 import io.ottla.broker.security.oauth.IssuerTls;
@@ -104,9 +104,8 @@ final class SecurityReader {
         try {
             options.keySet().forEach(TlsReader::checkKey);
             TlsSettings settings = TlsReader.read("ISSUER", SecurityProtocol.SSL, options);
-            IssuerTls tls = () -> new HttpsSockets(settings);
-            tls.sockets();
-            return tls;
+            var _ = new ClientTls(settings);
+            return client -> new ClientTls(settings).applyTo(client);
         } catch (SettingsException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -1,8 +1,8 @@
 package io.ottla.broker.cli.connect;
 
 import io.ottla.broker.config.ClientSecurity;
+import io.ottla.broker.net.tls.ClientTls;
 import io.ottla.broker.net.tls.HandshakeFailure;
-import io.ottla.broker.net.tls.HttpsSockets;
 import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerConnection;
@@ -142,7 +142,7 @@ public final class Connector {
             return (address, timeoutMs) -> connect(address, socket -> socket, timeoutMs);
         }
         TlsSettings tls = security.tls().get();
-        HttpsSockets sockets = new HttpsSockets(tls);
+        ClientTls sockets = new ClientTls(tls);
         return (address, timeoutMs) -> connect(address, socket -> encrypt(socket, address, sockets, tls), timeoutMs);
     }
 
@@ -163,9 +163,9 @@ public final class Connector {
         return BrokerConnection.to(new InetSocketAddress(address.host(), address.port()), encryption, login, timeoutMs);
     }
 
-    private static Socket encrypt(Socket plain, PeerAddress address, HttpsSockets sockets, TlsSettings tls)
+    private static Socket encrypt(Socket plain, PeerAddress address, ClientTls sockets, TlsSettings tls)
             throws IOException {
-        SSLSocket socket = (SSLSocket) sockets.createSocket(plain, address.host(), address.port(), true);
+        SSLSocket socket = sockets.encrypt(plain, address.host(), address.port());
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm(tls.endpointIdentification());
         socket.setSSLParameters(parameters);

@@ -2,11 +2,15 @@ package io.ottla.broker.security.oauth;
 
 import io.ottla.broker.text.json.Json.InvalidJsonException;
 import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ref.WeakReference;
+import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.URLConnection;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -123,18 +127,17 @@ final class JwtKeySource {
     private Optional<JwtKeys> fetch() {
         String consequence = isFile() ? "all tokens are refused" : "the keys from before stay in use";
         try {
-            JwtKeys fetched = JwtKeys.read(read());
+            JwtKeys fetched = JwtKeys.read(isFile() ? readFile() : download());
             logLeftOut(fetched);
             if (!fetched.isEmpty()) {
                 return Optional.of(fetched);
             }
             LOG.warn("The key set at {} has no key for signatures; {}", AddressText.withoutLogin(address), consequence);
         } catch (IOException | RuntimeException e) {
-            // A redirect to a port above 65535 throws an IllegalArgumentException.
             LOG.warn(
                     "The keys for tokens cannot be read from {}: {}",
                     AddressText.withoutLogin(address),
-                    IssuerTls.distrust(e).orElse(AddressText.withoutLogin(e)));
+                    AddressText.withoutLogin(e));
         } catch (InvalidJsonException e) {
             LOG.warn(
                     "The response from {} is no key set; {}. Set"
@@ -156,18 +159,23 @@ final class JwtKeySource {
         leftOut = Set.copyOf(fetched.leftOut());
     }
 
-    private byte[] read() throws IOException {
-        URLConnection connection = tls.open(address);
-        connection.setConnectTimeout(limitMs);
-        connection.setReadTimeout(limitMs);
-        connection.setUseCaches(false);
-        try (TimeLimit limit = new TimeLimit(connection, limitMs, BACKGROUND);
-                InputStream in = connection.getInputStream()) {
-            byte[] all = limit.read(in, BYTES_MAX);
+    private byte[] readFile() throws IOException {
+        try (InputStream in = new FileInputStream(address.getPath())) {
+            byte[] all = in.readNBytes(BYTES_MAX + 1);
             if (all.length > BYTES_MAX) {
-                throw new IOException("the response has more than " + BYTES_MAX + " bytes");
+                throw new IOException("the file has more than " + BYTES_MAX + " bytes");
             }
             return all;
         }
+    }
+
+    /** The request has no secret, so it may follow a redirect, unless that leads from HTTPS to HTTP. */
+    private byte[] download() throws IOException {
+        HttpResponse<byte[]> response = new IssuerHttp(tls, limitMs, limitMs, BYTES_MAX)
+                .send(HttpRequest.newBuilder(address).build(), HttpClient.Redirect.NORMAL);
+        if (response.statusCode() >= HttpURLConnection.HTTP_MULT_CHOICE) {
+            throw new IOException("it responds with status " + response.statusCode());
+        }
+        return response.body();
     }
 }

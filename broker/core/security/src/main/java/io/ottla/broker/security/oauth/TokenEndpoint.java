@@ -6,23 +6,20 @@ import io.ottla.broker.security.oauth.OwnTokenSettings.Client;
 import io.ottla.broker.text.json.Json;
 import io.ottla.broker.text.json.Json.InvalidJsonException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.SocketTimeoutException;
 import java.net.URLEncoder;
-import java.net.UnknownHostException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Set;
 
 /**
  * Asks an issuer for tokens. The request contains the client id and the secret of this node's account at the issuer
- * (RFC 6749, client credentials). Error messages do not quote the issuer's answer, since the answer may repeat the
+ * (RFC 6749, client credentials). Error messages do not quote the issuer's response, since it may repeat the
  * secret.
  */
 final class TokenEndpoint implements TokenSource.Issuer {
-    private static final String NO_ANSWER = "no response in time";
-
     /** The error codes of RFC 6749 that concern the id and the secret. */
     private static final Set<Object> WRONG_CLIENT = Set.of("invalid_client", "unauthorized_client", "invalid_grant");
 
@@ -33,8 +30,6 @@ final class TokenEndpoint implements TokenSource.Issuer {
     private final Client client;
     private final String name;
 
-    private record Answer(int status, byte[] body) {}
-
     TokenEndpoint(OwnTokenSettings settings, Client client) {
         this.settings = settings;
         this.client = client;
@@ -43,62 +38,27 @@ final class TokenEndpoint implements TokenSource.Issuer {
 
     @Override
     public OwnToken ask() throws NoTokenException {
+        long totalMs = (long) settings.connectMs() + settings.readMs();
         try {
-            HttpURLConnection connection = (HttpURLConnection) settings.tls().open(settings.address());
-            return ask(connection);
-        } catch (IOException | RuntimeException e) {
+            return token(new IssuerHttp(settings.tls(), settings.connectMs(), totalMs, BYTES_MAX).send(request()));
+        } catch (IOException e) {
+            throw new NoTokenException(name + " cannot be reached: " + e.getMessage());
+        } catch (RuntimeException e) {
             throw new NoTokenException(
-                    name + " cannot be reached: " + IssuerTls.distrust(e).orElse(describe(e)));
+                    name + " cannot be reached: " + e.getClass().getSimpleName());
         }
     }
 
-    private OwnToken ask(HttpURLConnection connection) throws IOException, NoTokenException {
-        long limitMs = (long) settings.connectMs() + settings.readMs();
-        try (TimeLimit limit = new TimeLimit(connection, limitMs, TokenSource.BACKGROUND)) {
-            try {
-                return token(post(connection, limit));
-            } catch (IOException | RuntimeException e) {
-                if (limit.isOver()) {
-                    throw new SocketTimeoutException();
-                }
-                throw e;
-            }
-        } finally {
-            connection.disconnect();
-        }
-    }
-
-    private static String describe(Exception failure) {
-        if (failure instanceof UnknownHostException) {
-            return "no address is known for its name";
-        }
-        if (failure instanceof SocketTimeoutException) {
-            return NO_ANSWER;
-        }
-        return failure instanceof IOException && failure.getMessage() != null
-                ? failure.getMessage()
-                : failure.getClass().getSimpleName();
-    }
-
-    private Answer post(HttpURLConnection connection, TimeLimit limit) throws IOException {
-        // A redirect could lead the secret to another server.
-        connection.setInstanceFollowRedirects(false);
-        connection.setConnectTimeout(settings.connectMs());
-        connection.setReadTimeout(settings.readMs());
-        connection.setUseCaches(false);
-        connection.setDoOutput(true);
-        connection.setRequestMethod("POST");
-        connection.setRequestProperty("Accept", "application/json");
-        connection.setRequestProperty("Content-Type", "application/x-www-form-urlencoded");
-        String login = login(client.isEncoded());
-        connection.setRequestProperty(
-                "Authorization", "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)));
+    private HttpRequest request() {
+        String login =
+                Base64.getEncoder().encodeToString(login(client.isEncoded()).getBytes(UTF_8));
         String scope = client.scope().isEmpty() ? "" : "&scope=" + URLEncoder.encode(client.scope(), UTF_8);
-        connection.getOutputStream().write(("grant_type=client_credentials" + scope).getBytes(UTF_8));
-        int status = connection.getResponseCode();
-        InputStream body =
-                status < HttpURLConnection.HTTP_BAD_REQUEST ? connection.getInputStream() : connection.getErrorStream();
-        return new Answer(status, body == null ? new byte[0] : limit.read(body, BYTES_MAX));
+        return HttpRequest.newBuilder(settings.address())
+                .header("Accept", "application/json")
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .header("Authorization", "Basic " + login)
+                .POST(HttpRequest.BodyPublishers.ofString("grant_type=client_credentials" + scope))
+                .build();
     }
 
     private String login(boolean isEncoded) {
@@ -107,13 +67,10 @@ final class TokenEndpoint implements TokenSource.Issuer {
                 : client.id() + ":" + client.secret();
     }
 
-    private OwnToken token(Answer answer) throws NoTokenException {
-        if (answer.body().length > BYTES_MAX) {
-            throw new NoTokenException(name + " responded with more than " + BYTES_MAX + " bytes");
-        }
-        Map<String, Object> fields = fields(answer.body());
-        if (answer.status() != HttpURLConnection.HTTP_OK) {
-            throw refused(answer.status(), fields.get("error"));
+    private OwnToken token(HttpResponse<byte[]> response) throws NoTokenException {
+        Map<String, Object> fields = fields(response.body());
+        if (response.statusCode() != HttpURLConnection.HTTP_OK) {
+            throw refused(response.statusCode(), fields.get("error"));
         }
         Object token = fields.getOrDefault("access_token", fields.get("id_token"));
         return OwnToken.read(token instanceof String text ? text.strip() : "", "the response of " + name);

@@ -19,7 +19,7 @@ public final class TokenSource {
     private static final Logger LOG = LoggerFactory.getLogger(TokenSource.class);
 
     /** Threads that may block. The JVM's common pool is not used, since all of its threads may be busy. */
-    static final Executor BACKGROUND =
+    private static final Executor BACKGROUND =
             task -> Thread.ofVirtual().name("ottla-own-token").start(task);
 
     private final Issuer issuer;

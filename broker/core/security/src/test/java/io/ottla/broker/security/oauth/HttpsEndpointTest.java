@@ -19,10 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.Optional;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +35,7 @@ class HttpsEndpointTest {
     private static final String KEY = "sasl.oauthbearer.token.endpoint.url";
     private static final char[] PASSWORD = TestStores.PASSWORD.toCharArray();
 
-    private final SSLSocketFactory before = HttpsURLConnection.getDefaultSSLSocketFactory();
+    private IssuerTls tls = IssuerTls.OF_JAVA;
     private HttpsServer server;
 
     @TempDir
@@ -45,15 +43,15 @@ class HttpsEndpointTest {
 
     @AfterEach
     void stop() {
-        HttpsURLConnection.setDefaultSSLSocketFactory(before);
         if (server != null) {
             server.stop(0);
         }
     }
 
-    /** Starts an issuer that uses the key in {@code used}. This JVM trusts only the key in {@code trusted}. */
+    /** Starts an issuer that uses the key in {@code used}. The node trusts only the key in {@code trusted}. */
     private String start(Path used, Path trusted) throws Exception {
-        HttpsURLConnection.setDefaultSSLSocketFactory(context(trusted).getSocketFactory());
+        SSLContext trusting = context(trusted);
+        tls = client -> client.sslContext(trusting);
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(context(used)));
         server.createContext("/token", exchange -> {
@@ -84,11 +82,11 @@ class HttpsEndpointTest {
         return context;
     }
 
-    private static OwnToken ask(String address, int timeoutMs) throws NoTokenException {
+    private OwnToken ask(String address, int timeoutMs) throws NoTokenException {
         OwnTokenSettings settings = new OwnTokenSettings(
                 KEY,
                 URI.create(address),
-                IssuerTls.OF_JAVA,
+                tls,
                 Optional.of(new Client("the.secret", TokenServer.ID, TokenServer.SECRET, "", false)),
                 timeoutMs,
                 timeoutMs,
@@ -140,7 +138,7 @@ class HttpsEndpointTest {
             String address = "https://127.0.0.1:" + slow.getLocalPort() + "/token";
 
             assertThatThrownBy(() -> ask(address, 300))
-                    .hasMessage(address + " (" + KEY + ") cannot be reached: no response in time");
+                    .hasMessageStartingWith(address + " (" + KEY + ") cannot be reached: no response within");
         }
     }
 }

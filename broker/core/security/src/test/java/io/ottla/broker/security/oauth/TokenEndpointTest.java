@@ -92,7 +92,7 @@ class TokenEndpointTest {
         refused(server.address("/nowhere"), "responded with status 404");
         refused(
                 "http://a:" + TokenServer.SECRET + "@127.0.0.1:" + FreePorts.pick() + "/t?s=" + TokenServer.SECRET,
-                "/t (" + KEY + ") cannot be reached: Connection refused");
+                "/t (" + KEY + ") cannot be reached: it accepts no connection");
         server.publish("/elsewhere", 302, "");
         refused(server.address("/elsewhere"), "responded with status 302");
     }
@@ -112,7 +112,7 @@ class TokenEndpointTest {
             refused(server.address("/answer-" + i), "has no JSON Web Token with the claim exp");
         }
         server.publish("/large", 200, " ".repeat(TokenSource.Issuer.BYTES_MAX + 1));
-        refused(server.address("/large"), "responded with more than 524288 bytes");
+        refused(server.address("/large"), "its response has more than 524288 bytes");
     }
 
     @ParameterizedTest
@@ -122,7 +122,7 @@ class TokenEndpointTest {
             String address = endless.address("/token");
 
             assertThatThrownBy(() -> ask(settings(address, TokenServer.SECRET, 300)))
-                    .hasMessage(address + " (" + KEY + ") cannot be reached: no response in time");
+                    .hasMessageStartingWith(address + " (" + KEY + ") cannot be reached: no response within");
         }
     }
 

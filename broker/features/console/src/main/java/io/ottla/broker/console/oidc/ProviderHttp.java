@@ -5,22 +5,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import io.ottla.broker.security.oauth.AddressText;
+import io.ottla.broker.security.oauth.IssuerHttp;
 import io.ottla.broker.security.oauth.IssuerTls;
-import io.ottla.broker.security.oauth.TimeLimit;
 import io.ottla.broker.text.LogText;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.UnknownHostException;
-import java.util.concurrent.Executor;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 
 /**
  * Sends requests to the provider. The library's own sender limits neither the size of a response nor the time for all
  * of it. Any thread that may wait can use this class.
  */
-record ProviderHttp(IssuerTls tls, int limitMs, Executor background) {
+record ProviderHttp(IssuerTls tls, int limitMs) {
     private static final int BYTES_MAX = 256 << 10;
 
     /** Returns the body of a document that the provider publishes. */
@@ -34,14 +32,12 @@ record ProviderHttp(IssuerTls tls, int limitMs, Executor background) {
 
     HTTPResponse send(HTTPRequest request) throws ProviderException {
         try {
-            HttpURLConnection connection = (HttpURLConnection) tls.open(request.getURI());
-            try (TimeLimit limit = new TimeLimit(connection, limitMs, background)) {
-                return sendWithin(limit, request, connection);
-            } finally {
-                connection.disconnect();
-            }
+            return toLibrary(new IssuerHttp(tls, limitMs, limitMs, BYTES_MAX).send(fromLibrary(request)));
         } catch (IOException | RuntimeException e) {
-            throw ProviderException.unavailable(nameOf(request.getURI()) + " cannot be reached: " + describe(e));
+            // The message of an unchecked exception may quote a header.
+            String reason =
+                    e instanceof IOException ? e.getMessage() : e.getClass().getSimpleName();
+            throw ProviderException.unavailable(nameOf(request.getURI()) + " cannot be reached: " + reason);
         }
     }
 
@@ -49,60 +45,24 @@ record ProviderHttp(IssuerTls tls, int limitMs, Executor background) {
         return "the OpenID provider at " + LogText.printable(AddressText.withoutSecrets(address));
     }
 
-    private HTTPResponse sendWithin(TimeLimit limit, HTTPRequest request, HttpURLConnection connection)
-            throws IOException {
-        try {
-            write(request, connection);
-            return read(connection, limit);
-        } catch (IOException | RuntimeException e) {
-            if (limit.isOver()) {
-                throw new SocketTimeoutException();
-            }
-            throw e;
+    private static HttpRequest fromLibrary(HTTPRequest request) throws IOException {
+        if (request.getURI().getHost() == null) {
+            throw new IOException("its host name is invalid; a name has only letters, digits, hyphens and dots");
         }
+        String body = request.getBody();
+        HttpRequest.Builder converted = HttpRequest.newBuilder(request.getURI())
+                .method(
+                        request.getMethod().name(),
+                        body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
+                .header("Accept", "application/json");
+        request.getHeaderMap().forEach((name, values) -> converted.setHeader(name, String.join(",", values)));
+        return converted.build();
     }
 
-    private void write(HTTPRequest request, HttpURLConnection connection) throws IOException {
-        // A redirect could lead the client secret to another server.
-        connection.setInstanceFollowRedirects(false);
-        connection.setConnectTimeout(limitMs);
-        connection.setReadTimeout(limitMs);
-        connection.setUseCaches(false);
-        connection.setRequestMethod(request.getMethod().name());
-        connection.setRequestProperty("Accept", "application/json");
-        request.getHeaderMap().forEach((name, values) -> connection.setRequestProperty(name, String.join(",", values)));
-        if (request.getBody() != null) {
-            connection.setDoOutput(true);
-            connection.getOutputStream().write(request.getBody().getBytes(UTF_8));
-        }
-    }
-
-    private static HTTPResponse read(HttpURLConnection connection, TimeLimit limit) throws IOException {
-        int status = connection.getResponseCode();
-        InputStream stream =
-                status < HTTPResponse.SC_BAD_REQUEST ? connection.getInputStream() : connection.getErrorStream();
-        byte[] body = stream == null ? new byte[0] : limit.read(stream, BYTES_MAX);
-        if (body.length > BYTES_MAX) {
-            throw new IOException("its response has more than " + BYTES_MAX + " bytes");
-        }
-        HTTPResponse response = new HTTPResponse(status);
-        response.setHeader("Content-Type", "application/json");
-        response.setBody(new String(body, UTF_8));
-        return response;
-    }
-
-    private String describe(Exception failure) {
-        if (failure instanceof UnknownHostException) {
-            return "no address is known for its name";
-        }
-        if (failure instanceof SocketTimeoutException) {
-            return "no response within " + limitMs + " ms";
-        }
-        // The message of another exception may quote a header.
-        return IssuerTls.distrust(failure)
-                .orElse(
-                        failure instanceof IOException && failure.getMessage() != null
-                                ? LogText.printable(failure.getMessage())
-                                : failure.getClass().getSimpleName());
+    private static HTTPResponse toLibrary(HttpResponse<byte[]> response) {
+        HTTPResponse converted = new HTTPResponse(response.statusCode());
+        converted.setHeader("Content-Type", "application/json");
+        converted.setBody(new String(response.body(), UTF_8));
+        return converted;
     }
 }

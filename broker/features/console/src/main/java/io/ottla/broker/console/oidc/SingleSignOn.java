@@ -54,7 +54,7 @@ public final class SingleSignOn {
     /** @param limitMs the time limit for each request to the provider */
     SingleSignOn(OidcSettings settings, Optional<JwtRules> rules, LongSupplier clockMs, int limitMs) {
         this.issuer = settings.issuer();
-        this.provider = new Provider(settings, rules, new ProviderHttp(settings.tls(), limitMs, BACKGROUND), clockMs);
+        this.provider = new Provider(settings, rules, new ProviderHttp(settings.tls(), limitMs), clockMs);
         this.attempts = new LoginAttempts(clockMs);
         this.clockMs = clockMs;
     }
