@@ -182,8 +182,7 @@ final class InitProgram extends Command {
         if (parsed.has(CERTIFICATES)) {
             Optional<Path> file = parsed.value(PASSWORD_FILE);
             String text = file.isPresent() ? FileText.readVerbatim(file.get()) : "";
-            Secret password = new Secret(
-                    text.replaceFirst("^\uFEFF", "").lines().findFirst().orElse(""));
+            Secret password = new Secret(text.lines().findFirst().orElse(""));
             return GivenCertificates.read(parsed.all(CERTIFICATES), password, now);
         }
         int days = parsed.valueOr(DAYS, DAYS_DEFAULT);

@@ -9,6 +9,7 @@ import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.provision.format.Passwords;
 import io.ottla.broker.status.print.CommandLines;
 import io.ottla.broker.text.FileText;
+import io.ottla.broker.text.NotTextException;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.broker.text.option.Arguments;
 import io.ottla.broker.text.option.Option;
@@ -122,6 +123,7 @@ final class UsersProgram extends ShortForm {
         return switch (failure) {
             case NoSuchFileException missing -> "there is no such file";
             case AccessDeniedException denied -> "permission denied";
+            case NotTextException notText -> notText.getReason();
             default -> failure.getMessage();
         };
     }

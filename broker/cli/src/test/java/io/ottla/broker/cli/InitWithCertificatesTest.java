@@ -89,7 +89,6 @@ class InitWithCertificatesTest {
         PKCS 7 with a long label    => p7b | sed 's/PKCS7/PKCS #7 SIGNED DATA/' > chain.p7b
         PKCS 7 as CMS               => p7b | sed 's/PKCS7/CMS/' > chain.p7b
         bare PKCS 7, as from EST    => p7b | grep -v -e ----- > cacerts
-        UTF-16 without a mark       => iconv -t UTF-16LE tls.crt > wide; rm tls.crt
         trust settings of OpenSSL   => openssl x509 -in root.crt -addtrust serverAuth -out trusted; rm root.crt
         certutil -encode of a PFX   => store -passout pass:sesame; \
             (echo -----BEGIN CERTIFICATE-----; base64 store.pfx; echo -----END CERTIFICATE-----) > pfx; rm store.pfx

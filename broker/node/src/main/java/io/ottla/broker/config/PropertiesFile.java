@@ -1,10 +1,10 @@
 package io.ottla.broker.config;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.text.FileText;
-import io.ottla.broker.text.LogicalLine;
+import io.ottla.broker.text.NotTextException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -12,8 +12,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
@@ -21,7 +21,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads a configuration file. Each line may have one of these forms:
+ * Reads a configuration file. {@link Properties#load} gets one setting at a time, so that messages can name its line.
+ * Each line may have one of these forms:
  *
  * <pre>
  *   log.dirs=/data                 as in Kafka's server.properties
@@ -44,11 +45,7 @@ public final class PropertiesFile {
 
     private static final Pattern VARIABLE = Pattern.compile("([\\w.-]+)\\s*[=:]\\s*(.*)");
 
-    /** In text from a web page, this part of a line may have non-breaking spaces and soft hyphens. */
-    private static final Pattern BEFORE_VALUE = Pattern.compile("(?m)^[^=:\\r\\n]+");
-
-    private static final Pattern NO_TEXT =
-            Pattern.compile("[\\p{Cntrl}\\x{80}-\\x{9F}" + FileText.UNDECODABLE + "&&[^\\t\\f]]");
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\t\\f]]");
 
     private final Path file;
     private final Map<String, String> values = new LinkedHashMap<>();
@@ -65,61 +62,43 @@ public final class PropertiesFile {
 
     /** @throws SettingsException when the file cannot be read, or has a line without a clear meaning */
     public static GivenKeys read(Path file) {
+        String text;
+        try {
+            text = FileText.textOf(bytes(file));
+        } catch (NotTextException e) {
+            throw new SettingsException("cannot read " + file + ": " + e.getReason());
+        }
         PropertiesFile keys = new PropertiesFile(file);
-        byte[] bytes = bytes(file);
-        String text = FileText.decodeVerbatim(bytes);
-        List<LogicalLine> lines = LogicalLine.of(FileText.plain(text));
-        if (isUnicode(text, lines)) {
-            lines.forEach(keys::add);
-            keys.checkLocations(asKafka(text));
-        } else {
-            // Kafka reads all files in this encoding.
-            String latin = new String(bytes, ISO_8859_1);
-            String withPlainKeys = BEFORE_VALUE
-                    .matcher(latin)
-                    .replaceAll(start -> Matcher.quoteReplacement(
-                            start.group().replace('\u00A0', ' ').replace("\u00AD", "")));
-            LogicalLine.of(withPlainKeys).forEach(keys::add);
-            keys.checkLocations(trimmed(latin));
+        keys.addLines(FileText.plain(text).lines().map(String::strip).iterator());
+        try {
+            DataLocations.check(keys.values, asKafka(text));
+        } catch (SettingsException e) {
+            throw e.at(keys.places);
         }
         return keys.all();
     }
 
-    /** A file with both encodings counts as Unicode, and so is refused. ISO 8859-1 would change its other lines. */
-    private static boolean isUnicode(String text, List<LogicalLine> lines) {
-        return text.startsWith("\uFEFF")
-                || lines.stream().allMatch(line -> line.text().indexOf(FileText.UNDECODABLE) < 0)
-                || lines.stream()
-                        .flatMapToInt(line -> line.text().chars())
-                        .anyMatch(letter -> letter > Byte.MAX_VALUE && letter != FileText.UNDECODABLE);
-    }
-
     /** The keys that Kafka finds in a file. */
     static Map<String, String> readAsKafka(Path file) {
-        return asKafka(FileText.decodeVerbatim(bytes(file)));
+        return asKafka(bytes(file));
     }
 
-    /** The keys that Kafka finds in a text that is saved in UTF-8. It takes each byte for a letter, and only trims. */
+    /** The keys that Kafka finds in a text that is saved in UTF-8. */
     static Map<String, String> asKafka(String text) {
-        return trimmed(new String(text.getBytes(UTF_8), ISO_8859_1));
+        return asKafka(text.getBytes(UTF_8));
     }
 
-    private static Map<String, String> trimmed(String text) {
+    /** Kafka takes each byte for a letter, and only trims the values. */
+    private static Map<String, String> asKafka(byte[] bytes) {
+        Properties properties = new Properties();
         try {
-            Map<String, String> keys = parsed(text);
-            keys.replaceAll((key, value) -> value.trim());
-            return keys;
-        } catch (SettingsException kafkaWouldNotStart) {
+            properties.load(new ByteArrayInputStream(bytes));
+        } catch (IOException | IllegalArgumentException kafkaWouldNotStart) {
             return Map.of();
         }
-    }
-
-    private void checkLocations(Map<String, String> ofKafka) {
-        try {
-            DataLocations.check(values, ofKafka);
-        } catch (SettingsException e) {
-            throw e.at(places);
-        }
+        Map<String, String> keys = toMap(properties);
+        keys.replaceAll((_, value) -> value.trim());
+        return keys;
     }
 
     private static byte[] bytes(Path file) {
@@ -139,34 +118,58 @@ public final class PropertiesFile {
         }
     }
 
-    private void add(LogicalLine line) {
-        String place = file + ", line " + line.number();
-        try {
-            add(line, place);
-        } catch (SettingsException e) {
-            throw e.at(place);
+    /** A backslash at the end of a line continues the setting in the next line. */
+    private void addLines(Iterator<String> lines) {
+        for (int number = 1; lines.hasNext(); number++) {
+            String line = lines.next();
+            if (line.isEmpty() || line.startsWith("#") || line.startsWith("!")) {
+                continue;
+            }
+            int firstNumber = number;
+            StringBuilder setting = new StringBuilder(line);
+            for (; isContinued(setting); number++) {
+                setting.deleteCharAt(setting.length() - 1).append(lines.hasNext() ? lines.next() : "");
+            }
+            try {
+                add(setting.toString(), firstNumber);
+            } catch (SettingsException e) {
+                throw e.at(placeOf(firstNumber));
+            }
         }
     }
 
-    private void add(LogicalLine line, String place) {
-        if (NO_TEXT.matcher(line.text()).find()) {
-            throw new SettingsException("this is not text in UTF-8; save the file in that encoding");
+    /** True if the line ends in an odd number of backslashes. Each pair stands for one backslash in the value. */
+    private static boolean isContinued(CharSequence line) {
+        int backslashes = 0;
+        while (backslashes < line.length() && line.charAt(line.length() - 1 - backslashes) == '\\') {
+            backslashes++;
         }
-        String plain = plain(line.text());
+        return backslashes % 2 == 1;
+    }
+
+    private String placeOf(int lineNumber) {
+        return file + ", line " + lineNumber;
+    }
+
+    private void add(String line, int lineNumber) {
+        if (CONTROL.matcher(line).find()) {
+            throw new SettingsException("this line has a control character; remove it");
+        }
+        String plain = plain(line);
         Matcher variable = VARIABLE.matcher(plain);
         boolean isVariable = variable.matches() && KafkaVariables.has(variable.group(1));
         Map<String, String> pair = isVariable ? Map.of(variable.group(1), variable.group(2)) : parsed(plain);
         pair.forEach((name, text) -> {
             String key = isVariable ? name : keyOf(name);
             if (strays.isStray(plain, key, text)) {
-                key = StrayLines.standIn(line.number());
+                key = StrayLines.standIn(lineNumber);
                 values.put(key, "");
             } else if (isVariable) {
                 variables.put(key, text);
             } else {
                 values.put(key, SettingValue.inLine(key, plain));
             }
-            places.put(key, place);
+            places.put(key, placeOf(lineNumber));
         });
     }
 
@@ -184,9 +187,13 @@ public final class PropertiesFile {
         } catch (IOException | IllegalArgumentException e) {
             throw new SettingsException("\\u is not followed by four hexadecimal digits; write \\\\ for a backslash");
         }
-        Map<String, String> parsed = new LinkedHashMap<>();
-        properties.stringPropertyNames().forEach(name -> parsed.put(name, properties.getProperty(name)));
-        return parsed;
+        return toMap(properties);
+    }
+
+    private static Map<String, String> toMap(Properties properties) {
+        Map<String, String> keys = new LinkedHashMap<>();
+        properties.stringPropertyNames().forEach(name -> keys.put(name, properties.getProperty(name)));
+        return keys;
     }
 
     /** Turns a line from a shell or a spreadsheet into a line of a properties file. */

@@ -2,6 +2,7 @@ package io.ottla.broker.config;
 
 import io.ottla.broker.config.provider.ConfigProviders;
 import io.ottla.broker.text.FileText;
+import io.ottla.broker.text.NotTextException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -28,6 +29,8 @@ public record ValueSource(Optional<String> text, Supplier<String> reader) {
         return new ValueSource(Optional.empty(), () -> {
             try {
                 return FileText.read(file).strip();
+            } catch (NotTextException e) {
+                throw new SettingsException("cannot read " + e.getMessage()).at(variable);
             } catch (IOException e) {
                 // The variable may hold a password by mistake, so the message repeats no part of it.
                 throw new SettingsException("this variable must name " + expected + ", but that file cannot be read: "

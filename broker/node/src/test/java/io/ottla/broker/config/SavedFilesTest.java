@@ -70,21 +70,14 @@ class SavedFilesTest {
     }
 
     @Test
-    void anyUnicodeEncodingIsRead() throws IOException {
+    void aFileIsInUtf8OrInTheEncodingOfItsByteOrderMark() throws IOException {
         List<byte[]> files = List.of(
                 bytes(CLEAN, "UTF-8"),
                 bytes(CLEAN, "UTF-8", 0xEF, 0xBB, 0xBF),
                 bytes(CLEAN, "UTF-16LE", 0xFF, 0xFE),
                 bytes(CLEAN, "UTF-16BE", 0xFE, 0xFF),
-                bytes(CLEAN, "UTF-16LE"),
-                bytes(CLEAN, "UTF-16BE"),
                 bytes(CLEAN, "UTF-32LE", 0xFF, 0xFE, 0, 0),
-                bytes(CLEAN, "UTF-32BE", 0, 0, 0xFE, 0xFF),
-                bytes(CLEAN, "UTF-32LE"),
-                bytes(CLEAN, "UTF-32BE"),
-                // Not Unicode, but accepted, since only the file's comment has a letter beyond ASCII.
-                bytes(CLEAN, "windows-1252"),
-                bytes(CLEAN, "IBM850"));
+                bytes(CLEAN, "UTF-32BE", 0, 0, 0xFE, 0xFF));
         for (byte[] file : files) {
             assertThat(read(file).values()).isEqualTo(KEYS);
         }
@@ -94,39 +87,24 @@ class SavedFilesTest {
     void nonAsciiLettersAreKept() throws IOException {
         String line = "log.dirs=/Müller/数据/\\u00e9\n";
         for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
-            assertThat(read(bytes(line, charset)).values()).isEqualTo(Map.of("log.dirs", "/Müller/数据/é"));
+            assertThat(read(bytes("\uFEFF" + line, charset)).values()).isEqualTo(Map.of("log.dirs", "/Müller/数据/é"));
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"IBM850", "x-MacRoman"})
-    void nonAsciiValuesInALegacyCodePageAreRefused(String charset) {
+    @ValueSource(strings = {"ISO-8859-1", "IBM850", "x-MacRoman"})
+    void aFileInALegacyCodePageIsRefused(String charset) {
         assertThatThrownBy(() -> read(bytes("num.partitions=3\nlog.dirs=/aüb\n", charset)))
                 .isInstanceOf(SettingsException.class)
-                .hasMessage(folder.resolve("my.properties")
-                        + ", line 2: this is not text in UTF-8; save the file in that encoding");
+                .hasMessage("cannot read " + folder.resolve("my.properties")
+                        + ": line 2 is not text in UTF-8; save the file in that encoding");
     }
 
-    @Test
-    void aFileInKafkasEncodingIsReadAsKafkaReadsIt() throws IOException {
-        assertThat(read(bytes("log.dirs=/Müller\nssl.key.password=£é\n", "ISO-8859-1"))
-                        .values())
-                .isEqualTo(Map.of("log.dirs", "/Müller", "ssl.key.password", "£é"));
-    }
-
-    @Test
-    void aSpecialBlankInKafkasEncodingHidesNoKey() throws IOException {
-        assertThat(read(bytes("\u00a0 \u00a0ssl.client.auth\u00a0=required\nssl.key.password=\u00a0a\n", "ISO-8859-1"))
-                        .values())
-                .containsEntry("ssl.client.auth", "required");
-    }
-
-    /** Each character is one byte. In ISO 8859-1, the first line would have another key, or name another directory. */
     @ParameterizedTest
-    @ValueSource(strings = {"\u00ef\u00bb\u00bfssl.client.auth=required", "log.dirs=/M\u00c3\u00bcller"})
-    void aFileInUtf8WithALineInKafkasEncodingIsRefused(String firstLine) {
-        assertThatThrownBy(() -> read(bytes(firstLine + "\nbroker.rack=Süd\n", "ISO-8859-1")))
-                .hasMessageContaining("line 2: this is not text in UTF-8");
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void aWideEncodingWithoutAByteOrderMarkIsRefused(String charset) {
+        assertThatThrownBy(() -> read(bytes("num.partitions=3\n", charset)))
+                .hasMessageContaining("my.properties: line 1 has a zero byte");
     }
 
     /** The redirection {@code >>} of Windows PowerShell can append text in UTF-16 to a file in UTF-8. */
@@ -135,7 +113,7 @@ class SavedFilesTest {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         file.writeBytes(bytes("node.id=7\n", "UTF-8"));
         file.writeBytes(bytes("num.partitions=3\r\n", "UTF-16LE"));
-        assertThatThrownBy(() -> read(file.toByteArray())).hasMessageContaining("line 2: this is not text in UTF-8");
+        assertThatThrownBy(() -> read(file.toByteArray())).hasMessageContaining("line 2 has a zero byte");
     }
 
     @Test

@@ -1,12 +1,9 @@
 package io.ottla.broker.cli.profile;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.ottla.broker.text.FileText;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,11 +22,8 @@ public final class Pitfalls {
         Properties asWritten = new Properties();
         try {
             byte[] bytes = Files.readAllBytes(settings);
-            asKafka.load(new StringReader(new String(bytes, ISO_8859_1)));
-            asWritten.load(new StringReader(
-                    UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString()));
-        } catch (CharacterCodingException notUtf8) {
-            asWritten = asKafka;
+            asKafka.load(new ByteArrayInputStream(bytes));
+            asWritten.load(new StringReader(FileText.textOf(bytes)));
         } catch (IOException | IllegalArgumentException toldAtTheFirstUse) {
             return List.of();
         }

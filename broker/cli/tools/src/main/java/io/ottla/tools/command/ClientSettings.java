@@ -2,13 +2,13 @@ package io.ottla.tools.command;
 
 import static io.ottla.broker.text.option.Option.flag;
 import static io.ottla.broker.text.option.Option.text;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.ottla.broker.text.FileText;
+import io.ottla.broker.text.NotTextException;
 import io.ottla.broker.text.option.Arguments;
 import io.ottla.broker.text.option.Option;
 import io.ottla.broker.text.option.Usage;
 import io.ottla.broker.text.option.WrongUseException;
-import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,9 +16,7 @@ import java.io.StringReader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
-import java.util.StringJoiner;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.utils.Utils;
 
@@ -44,7 +42,6 @@ public final class ClientSettings {
     private static final String SERVERS_KEY = "bootstrap.servers";
     private static final String TOKEN_URL_KEY = "sasl.oauthbearer.token.endpoint.url";
     private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
-    private static final int FILE_BYTES_MAX = 1 << 20;
 
     private ClientSettings() {}
 
@@ -107,27 +104,15 @@ public final class ClientSettings {
         return settings;
     }
 
-    /** Reads a file in UTF-8 or UTF-16, or else in Latin-1 as Kafka's tools do. */
     public static Map<String, Object> read(String file) {
         try (InputStream in = new FileInputStream(file)) {
             Properties properties = new Properties();
-            properties.load(new StringReader(textOf(in.readNBytes(FILE_BYTES_MAX))));
+            properties.load(new StringReader(FileText.readVerbatim(in)));
             return new HashMap<>(Utils.propsToMap(properties));
+        } catch (NotTextException refused) {
+            throw new WrongUseException("cannot read " + file + ": " + refused.getReason());
         } catch (IOException | IllegalArgumentException unreadable) {
             throw new WrongUseException("cannot read the file of " + FILE + ": " + unreadable.getMessage());
-        }
-    }
-
-    private static String textOf(byte[] bytes) {
-        try {
-            Lines lines = new Lines(new ByteArrayInputStream(bytes), FILE_BYTES_MAX);
-            StringJoiner text = new StringJoiner("\n");
-            for (Optional<String> line = lines.next(); line.isPresent(); line = lines.next()) {
-                text.add(line.get());
-            }
-            return text.toString();
-        } catch (IOException noUnicode) {
-            return new String(bytes, ISO_8859_1);
         }
     }
 }

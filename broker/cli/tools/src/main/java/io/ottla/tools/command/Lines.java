@@ -1,16 +1,13 @@
 package io.ottla.tools.command;
 
+import io.ottla.broker.text.FileText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.InterruptedIOException;
 import java.io.Reader;
-import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -18,14 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The lines of a text as editors and shells save it: UTF-8, or UTF-16 after a byte order mark. Lines end with LF or CRLF.
- * A CR alone ends a line only in a text without LF.
+ * Reads the lines of a stream as they arrive, decoded by {@link FileText}. Lines end with LF or CRLF. A CR alone ends a
+ * line only in a text without LF.
  */
 public final class Lines {
     private static final String BYTE_ORDER_MARK = "\uFEFF";
-
-    /** Marks malformed bytes, so that their line is known. Half a surrogate pair cannot come from valid ones. */
-    private static final char MALFORMED = Character.MAX_LOW_SURROGATE;
+    private static final byte[] GZIP_START = {0x1f, (byte) 0x8b};
 
     /** A text counts as one without LF if this many characters at its beginning have none. */
     private static final int LOOK_AHEAD_MAX = 1 << 20;
@@ -46,19 +41,14 @@ public final class Lines {
     /** @param lengthMax the most characters of a line */
     public Lines(InputStream in, int lengthMax) throws IOException {
         InputStream bytes = new BufferedInputStream(in);
+        // Two bytes tell UTF-16 from UTF-8. A terminal may send no more, if the first line is short.
         bytes.mark(2);
         byte[] start = bytes.readNBytes(2);
         bytes.reset();
-        String mark = HexFormat.of().formatHex(start);
-        if (mark.equals("1f8b")) {
+        if (Arrays.equals(start, GZIP_START)) {
             throw new IOException("it is compressed with gzip; unpack it first, for example by 'gzip -dc'");
         }
-        Charset charset = mark.matches("fffe|feff") ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-        reader = new InputStreamReader(
-                bytes,
-                charset.newDecoder()
-                        .onMalformedInput(CodingErrorAction.REPLACE)
-                        .replaceWith(String.valueOf(MALFORMED)));
+        reader = new InputStreamReader(bytes, FileText.decoderFor(start));
         this.lengthMax = lengthMax;
     }
 
@@ -92,13 +82,7 @@ public final class Lines {
             line = line.substring(0, line.length() - 1);
         }
         checkLength(line.length());
-        if (line.indexOf(0) >= 0) {
-            throw new IOException("line " + number + " has a zero byte, as binary data has, and UTF-16 without a byte"
-                    + " order mark; the input must be text");
-        }
-        if (line.indexOf(MALFORMED) >= 0 && line.codePoints().anyMatch(point -> point == MALFORMED)) {
-            throw new IOException("line " + number + " is not text in UTF-8; save the file in that encoding");
-        }
+        FileText.checkLine(line, number);
         return Optional.of(line.startsWith(BYTE_ORDER_MARK) ? line.substring(1) : line);
     }
 

@@ -55,7 +55,7 @@ class LoginFileConformanceTest {
                 "KafkaServer/* a */{ PLAIN required// b\n user_ops=fern/*c*/ user_shop=tulip//d\n; };",
                 "KafkaServer { PLAIN required user_shop=tulip; }; /* never closed",
                 "KafkaServer { PLAIN required user_ops=\"fern\n user_shop=\"tulip\"; };",
-                "KafkaServer { PLAIN REQUIRED \"user_shop\"=\"a\\\"\\101//\"; };\u001A\r\n\0",
+                "KafkaServer { PLAIN REQUIRED \"user_shop\"=\"a\\\"\\101//\"; };\u001A\r\n",
                 "KafkaServer { PLAIN required user_ops=\"a\u00A0b\u3000\" user_shop=\"c\u00ADd\u2028\"; };",
                 "Client { a.B required a=\u201Cb\u201D c=\"\uFFFD\"; }; KafkaServer { PLAIN required user_shop=a; };"
             })
@@ -125,6 +125,14 @@ class LoginFileConformanceTest {
                 "\uFEFF# note\u2028Kafka\u200BServer\u00A0{\u0085PLAIN\u3000required \u00A0user_shop=\u200E\"a\" user_b=/c/d; };");
 
         assertThat(users()).isEqualTo(Map.of("shop", "a", "b", "/c/d"));
+    }
+
+    /** Java ignores a zero byte after the last section, but Ottla takes no such file for text. */
+    @Test
+    void aZeroByteIsRefused() throws Exception {
+        use("KafkaServer { PLAIN required user_shop=a; };\n\0");
+
+        assertThatThrownBy(LoginFileConformanceTest::users).hasMessageContaining("line 2 has a zero byte");
     }
 
     @Test

@@ -163,12 +163,19 @@ class ResourceFilesTest {
                 List.of(secret("!hush "), "in quotes"),
                 List.of(secret("!hush!x "), "not YAML"),
                 List.of(secret("\"\\uhush\""), "not YAML"),
-                List.of(secret("hush\0"), "control characters"),
+                List.of(secret("hush\1"), "control characters"),
                 List.of("--- " + "[".repeat(500), "nested too deeply"),
                 List.of(
                         "--- [&a [" + "x,".repeat(200) + "], &b [" + "*a ,".repeat(200) + "], " + "*b ,".repeat(200)
                                 + "]",
                         "too many values"));
+    }
+
+    @Test
+    void aZeroByteIsRefusedWithItsFileAndLine() {
+        assertThatThrownBy(() -> read(topic("a", "") + secret("hush\0")))
+                .hasMessageStartingWith("f: line 2 has a zero byte")
+                .hasMessageNotContaining("hush");
     }
 
     @Test

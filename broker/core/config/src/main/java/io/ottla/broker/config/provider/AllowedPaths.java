@@ -1,11 +1,10 @@
 package io.ottla.broker.config.provider;
 
 import io.ottla.broker.config.provider.ConfigProvider.NoValueException;
+import io.ottla.broker.text.FileText;
+import io.ottla.broker.text.NotTextException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -23,8 +22,6 @@ import java.util.Optional;
 record AllowedPaths(List<Path> roots) {
     /** Far more than any key store or password needs. */
     private static final int FILE_BYTES_MAX = 1 << 24;
-
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     /** Returns empty if one of the paths is relative or does not exist. */
     static Optional<AllowedPaths> parse(String text) {
@@ -70,12 +67,8 @@ record AllowedPaths(List<Path> roots) {
             if (bytes.length > FILE_BYTES_MAX) {
                 throw new NoValueException("reads at most " + FILE_BYTES_MAX + " bytes, and " + file + " has more");
             }
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-            return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
-        } catch (CharacterCodingException e) {
+            return FileText.textOf(bytes);
+        } catch (NotTextException e) {
             throw new NoValueException("reads text in UTF-8 only, and " + file + " holds something else");
         } catch (IOException e) {
             throw unreadable(file.toString(), e);

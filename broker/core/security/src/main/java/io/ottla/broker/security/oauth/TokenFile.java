@@ -1,6 +1,7 @@
 package io.ottla.broker.security.oauth;
 
 import io.ottla.broker.text.FileText;
+import io.ottla.broker.text.NotTextException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -26,7 +27,9 @@ final class TokenFile implements TokenSource.Issuer {
             if (bytes.length > BYTES_MAX) {
                 throw new NoTokenException(name + " has more than " + BYTES_MAX + " bytes");
             }
-            return OwnToken.read(FileText.decode(bytes).strip(), name);
+            return OwnToken.read(FileText.plain(FileText.textOf(bytes)).strip(), name);
+        } catch (NotTextException e) {
+            throw new NoTokenException(name + " cannot be read: " + e.getReason());
         } catch (IOException e) {
             throw new NoTokenException(name + " cannot be read: " + e.getClass().getSimpleName());
         }

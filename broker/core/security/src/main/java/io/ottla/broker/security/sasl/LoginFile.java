@@ -6,6 +6,7 @@ import io.ottla.broker.security.jaas.JaasText;
 import io.ottla.broker.security.jaas.JaasText.InvalidJaasException;
 import io.ottla.broker.security.jaas.LoginModule;
 import io.ottla.broker.text.FileText;
+import io.ottla.broker.text.NotTextException;
 import java.io.File;
 import java.io.IOException;
 import java.net.URLDecoder;
@@ -70,7 +71,9 @@ record LoginFile(String path, List<LoginModule> modules, String gap) {
                     "the login file of -D" + PROPERTY + " is missing: "
                             + Path.of(e.getFile()).toAbsolutePath());
         } catch (IOException | IllegalArgumentException e) {
-            throw new WrongKeyException("", "the login file " + path + " of -D" + PROPERTY + " cannot be read: " + e);
+            String reason = e instanceof NotTextException notText ? notText.getReason() : e.toString();
+            throw new WrongKeyException(
+                    "", "the login file " + path + " of -D" + PROPERTY + " cannot be read: " + reason);
         } catch (InvalidJaasException e) {
             throw new WrongKeyException(
                     "", "the login file " + path + " of -D" + PROPERTY + " is wrong: " + e.getMessage());

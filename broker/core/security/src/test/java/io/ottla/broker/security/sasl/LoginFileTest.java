@@ -43,7 +43,7 @@ class LoginFileTest {
     @Test
     void aPasswordInAnotherEncodingIsRefusedWithItsPlace() {
         assertThatThrownBy(() -> passwords("secret\u00E4", StandardCharsets.ISO_8859_1))
-                .hasMessageEndingWith("at line 3, character 14, there should be text in UTF-8")
+                .hasMessageContainingAll("logins.conf", "line 3 is not text in UTF-8")
                 .hasMessageNotContaining("secret");
     }
 

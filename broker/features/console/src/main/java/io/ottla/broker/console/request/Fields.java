@@ -1,6 +1,7 @@
 package io.ottla.broker.console.request;
 
 import io.ottla.broker.text.FileText;
+import io.ottla.broker.text.NotTextException;
 import io.ottla.broker.text.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -18,10 +19,12 @@ public final class Fields {
         this.values = values;
     }
 
-    /** Reads a body in any encoding in which a user may have saved it. */
+    /** The body may come from a file with a byte order mark. */
     public static Fields of(Body body) throws Refusal {
         try {
-            return new Fields(Json.object(FileText.decode(body.read())));
+            return new Fields(Json.object(FileText.plain(FileText.textOf(body.read()))));
+        } catch (NotTextException e) {
+            throw Refusal.wrong("the body of the request must be a JSON object in UTF-8");
         } catch (Json.InvalidJsonException e) {
             throw Refusal.wrong("the body of the request must be a JSON object");
         }

@@ -36,8 +36,8 @@ final class Documents {
     private static final String STANDARD_TAGS = "tag:yaml.org,2002:";
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
 
-    /** Byte-order marks, also those of joined files, and the end mark of DOS. */
-    private static final Pattern MARKS = Pattern.compile("(?m)^\\uFEFF+|\\x1A+\\z");
+    /** The character that DOS programs put at the end of a text. */
+    private static final Pattern END_OF_FILE = Pattern.compile("\\x1A+\\z");
 
     /** The end of the parser's message that quotes the text, which may be a password. */
     private static final Pattern QUOTATION = Pattern.compile("(?s)(?:,? but found|(?<=escape character|tag handle)).*");
@@ -59,7 +59,7 @@ final class Documents {
 
     /** Returns the documents that are not empty. */
     static List<Field> of(String file, String text) {
-        String plain = MARKS.matcher(text.replaceAll("\\r+\\n|\\r", "\n")).replaceAll("");
+        String plain = END_OF_FILE.matcher(text.replaceAll("\\r+\\n|\\r", "\n")).replaceAll("");
         checkCharacters(file, plain);
         try {
             return new Documents(file, plain).all();

@@ -85,9 +85,6 @@ record Field(String file, int line, String key, Value value) {
         if (!(value instanceof Text scalar)) {
             throw wrong(key + " must have a single value");
         }
-        if (scalar.text().indexOf(FileText.UNDECODABLE) >= 0) {
-            throw wrong("this is not text in UTF-8; save the file in that encoding");
-        }
         return scalar.text();
     }
 

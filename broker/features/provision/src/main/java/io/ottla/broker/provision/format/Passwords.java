@@ -18,8 +18,8 @@ public final class Passwords {
     /** Kubernetes' rule for keys. It also keeps a name from leaving its folder. */
     private static final Pattern FILE_NAME = Pattern.compile("(?!\\.\\.|\\.$)[\\w.-]+");
 
-    /** The marks that editors and {@code echo} put around a line. */
-    private static final Pattern AROUND_LINE = Pattern.compile("\\A\\uFEFF|\\r?\\n\\z");
+    /** The line break that editors and {@code echo} put after a password. */
+    private static final Pattern LAST_LINE_END = Pattern.compile("\\r?\\n\\z");
 
     private final Map<String, Field> secrets = new HashMap<>();
     private final List<Path> folders;
@@ -102,8 +102,8 @@ public final class Passwords {
                 .map(file -> inText(ResourceFiles.textOf(file)));
     }
 
-    /** Returns the password in the text of a file, without a byte order mark and the last line break. */
+    /** Returns the password in the text of a file, without the last line break. */
     public static String inText(String text) {
-        return AROUND_LINE.matcher(text).replaceAll("");
+        return LAST_LINE_END.matcher(text).replaceAll("");
     }
 }

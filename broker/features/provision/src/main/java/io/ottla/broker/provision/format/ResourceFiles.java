@@ -2,6 +2,7 @@ package io.ottla.broker.provision.format;
 
 import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.text.FileText;
+import io.ottla.broker.text.NotTextException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -77,6 +78,7 @@ public final class ResourceFiles {
         String reason = switch (cause) {
             case NoSuchFileException missing -> "there is no such file or folder";
             case AccessDeniedException denied -> "this user may not read it";
+            case NotTextException notText -> notText.getReason();
             default -> "cannot be read: " + cause.getMessage();
         };
         return new WrongDeclarationException(name, reason);
