@@ -33,7 +33,7 @@ public record CompactionNews(CompactionMarks marks, long lackedOffset) {
         if (isUnfit && !partition.leadership().leads()) {
             marks = new CompactionMarks(CompactionMarks.UNFIT, marks.cleanedOffset());
         }
-        return Optional.of(new CompactionNews(marks, partition.lackedOffset()));
+        return Optional.of(new CompactionNews(marks, partition.lowestReplicaEndOffset()));
     }
 
     /** A later release may add numbers. A field that is too short counts as absent. */

@@ -194,7 +194,7 @@ public final class FolderPaces {
     void compareSyncs(Partition partition, ShardTurn turn) {
         if (holds(partition, DiskUse.SYNC, DiskPace::isVerySlow)
                 && canCompare(partition, DiskUse.SYNC)
-                && partition.replication() != null
+                && partition.hasFollowers()
                 && comparingSyncs.add(dirOf(partition))) {
             FolderUse key = FolderUse.of(partition, DiskUse.SYNC);
             DiskPace pace = paces.get(key);
@@ -207,8 +207,9 @@ public final class FolderPaces {
     }
 
     private void compare(Partition partition, long endOffset, DiskPace pace) {
-        Leadership.Followed followed = partition.leadership().followed();
-        int followers = followed == null ? 0 : followed.registration().isr().size() - 1;
+        int followers = partition.role() instanceof Role.Leader leader
+                ? leader.followed().registration().isr().size() - 1
+                : 0;
         if (followers > 0) {
             pace.compared(partition.followersWith(endOffset).size() >= followers);
             publish();

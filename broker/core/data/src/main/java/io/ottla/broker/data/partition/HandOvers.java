@@ -91,7 +91,7 @@ public final class HandOvers {
      * A replica that leads no followers is ready at once.
      */
     public void begin(Partition partition, int partitionEpoch, ShardTurn turn, Runnable whenReady) {
-        if (partition.replication() == null) {
+        if (!partition.hasFollowers()) {
             whenReady.run();
             return;
         }
@@ -105,13 +105,12 @@ public final class HandOvers {
 
     /** Follows the controller's latest change of a partition. */
     void led(Partition partition, ShardTurn turn) {
-        Leadership.Followed followed = partition.leadership().followed();
-        Pause pause = pauses.get(partition);
-        if (followed == null) {
+        if (!(partition.role() instanceof Role.Leader leader)) {
             resume(partition);
             return;
         }
-        PartitionRegistration now = followed.registration();
+        Pause pause = pauses.get(partition);
+        PartitionRegistration now = leader.followed().registration();
         if (pause != null && now.partitionEpoch() <= pause.partitionEpoch) {
             return;
         }
@@ -158,7 +157,7 @@ public final class HandOvers {
     }
 
     private static long copied(Partition partition) {
-        return partition.replication().copiedOffset(partition.log().logEndOffset());
+        return partition.asLeader().replication().copiedOffset(partition.log().logEndOffset());
     }
 
     /** A follower that keeps copying gets as much time as it may lag behind while it is in sync. */
@@ -169,7 +168,7 @@ public final class HandOvers {
             pause.progressMs = nowMs;
         }
         return nowMs - pause.progressMs >= STALL_MAX_MS
-                || nowMs - pause.beganMs >= partition.leadership().followed().lagMaxMs();
+                || nowMs - pause.beganMs >= partition.asLeader().followed().lagMaxMs();
     }
 
     private void resume(Partition partition) {

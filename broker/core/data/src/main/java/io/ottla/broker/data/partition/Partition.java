@@ -2,7 +2,6 @@ package io.ottla.broker.data.partition;
 
 import io.ottla.broker.data.replica.FollowerId;
 import io.ottla.broker.data.replica.ReplicaId;
-import io.ottla.broker.data.replica.Replication;
 import io.ottla.storage.Invariant;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.Shortage;
@@ -50,14 +49,13 @@ public final class Partition {
     private final AtomicLong leaderBytes = new AtomicLong();
     private TopicSettings settings;
     private Leadership leadership;
-    /** The followers of this broker; null while it has none, to save memory for partitions with a single replica. */
-    private Replication replication;
+    private Role role = Role.FOLLOWER;
     /** The time at which this broker last lost the leadership, or won it in an election. */
     private long leadChangedMs = NEVER;
 
     private boolean hasMissedElection;
 
-    /** The last {@link #lackedOffset} that a leader has told. */
+    /** The last {@link #lowestReplicaEndOffset} that a leader has told. */
     private long toldLackedOffset;
 
     private long epochStartOffset;
@@ -155,20 +153,21 @@ public final class Partition {
      * another broker leads.
      */
     public List<Integer> followersWith(long offset) {
-        return replication == null ? List.of() : replication.followersWith(offset);
+        return role.followersWith(offset);
     }
 
     /** The offset below which no live replica has records. */
     public long lowWatermark() {
-        return replication == null ? log.logStartOffset() : replication.lowWatermark(log.logStartOffset());
+        return role.lowWatermark(log.logStartOffset());
     }
 
-    /** The offset from which some assigned replica may lack records; 0 while that is unknown. */
-    long lackedOffset() {
-        if (replication != null) {
-            return replication.lackedOffset();
-        }
-        return leadership.leads() ? Long.MAX_VALUE : toldLackedOffset;
+    /**
+     * The lowest log end offset of all assigned replicas, including those that are offline. It is 0 until each replica has
+     * fetched from this leader. Compaction holds back tombstones from this offset on, so that a replica that returns still
+     * learns of the deletions.
+     */
+    long lowestReplicaEndOffset() {
+        return role.lowestReplicaEndOffset(toldLackedOffset);
     }
 
     public void noteLacked(long offset) {
@@ -230,7 +229,7 @@ public final class Partition {
      * first.
      */
     public ErrorCode checkFollower(FollowerId follower, int believedEpoch) {
-        ErrorCode error = replication == null ? ErrorCode.UNKNOWN_LEADER_EPOCH : replication.refusal(follower);
+        ErrorCode error = role.checkFollower(follower);
         // A follower that has sent no epoch cannot be told that its epoch is unknown.
         return error == ErrorCode.UNKNOWN_LEADER_EPOCH && believedEpoch < 0 ? ErrorCode.NOT_LEADER_OR_FOLLOWER : error;
     }
@@ -260,24 +259,23 @@ public final class Partition {
         } else if (newEpoch) {
             fail(ErrorCode.NOT_LEADER_OR_FOLLOWER);
         }
-        follow(decided.followed(), steadyMs);
+        role = role.after(decided, epochStartOffset, steadyMs);
         settle(steadyMs);
     }
 
-    private void follow(Leadership.Followed followed, long steadyMs) {
-        if (followed == null) {
-            replication = null;
-            return;
-        }
-        if (replication == null) {
-            replication = new Replication(followed.brokers(), followed.lagMaxMs());
-        }
-        replication.changed(followed.registration(), epochStartOffset, steadyMs);
+    Role role() {
+        return role;
     }
 
-    /** The followers of a partition that this broker leads; null when it has none. */
-    Replication replication() {
-        return replication;
+    /** True if this broker leads, and other brokers have replicas. */
+    boolean hasFollowers() {
+        return role instanceof Role.Leader;
+    }
+
+    /** The role of a partition that {@link #hasFollowers}. */
+    Role.Leader asLeader() {
+        Invariant.check(hasFollowers(), "only a leader with other replicas tracks followers", name);
+        return (Role.Leader) role;
     }
 
     /** Continues the partition in {@code moved}, a complete copy of its log in another data folder. */
@@ -394,7 +392,7 @@ public final class Partition {
 
     /** False while too few replicas are in sync for any record to be committed. */
     public boolean isInSyncEnough() {
-        return replication == null || replication.isInSyncEnough(settings.minInSyncReplicas());
+        return role.isInSyncEnough(settings.minInSyncReplicas());
     }
 
     private AppendRequest verified(AppendOrigin origin, long nowMs, long ticket) {
@@ -524,9 +522,7 @@ public final class Partition {
                 log, settings.log().flushes().messages());
         long before = log.highWatermark();
         long limit = log.flushes().isOwed() ? Math.min(passedOffset, log.recoveryPoint()) : passedOffset;
-        long reached = replication == null
-                ? Math.max(before, limit)
-                : replication.highWatermark(before, limit, settings.minInSyncReplicas(), steadyMs);
+        long reached = role.highWatermark(before, limit, settings.minInSyncReplicas(), steadyMs);
         long after = log.updateHighWatermark(reached);
         Invariant.check(after >= before, "a leader's high watermark never falls", after, before);
         return after > before;

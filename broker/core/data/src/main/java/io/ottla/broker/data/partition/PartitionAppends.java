@@ -64,7 +64,7 @@ public final class PartitionAppends {
             partition.append(batch, ticket, acks, turn.nowMs(), to);
             writes.appended(partition, beganMs, turn);
             burst.touch(partition, turn);
-            if (partition.replication() != null && acks == Partition.ACKS_ALL) {
+            if (partition.hasFollowers() && acks == Partition.ACKS_ALL) {
                 replicated.staged(partition, to, turn);
             }
         } catch (StorageFailure | CorruptLogException | BrokenInvariantException failure) {

@@ -76,7 +76,7 @@ public final class ReplicatedPartitions {
 
     /** Notes whether a partition has followers now. */
     void note(Partition partition, ShardTurn turn) {
-        if (partition.replication() == null) {
+        if (!partition.hasFollowers()) {
             led.remove(partition);
             return;
         }
@@ -84,7 +84,7 @@ public final class ReplicatedPartitions {
             looksForLag = true;
             lookForLagLater(partition, turn);
         }
-        if (partition.replication().hasOutOfSync()) {
+        if (replicationOf(partition).hasOutOfSync()) {
             lookForAbsentLater(partition, turn);
         }
     }
@@ -119,7 +119,7 @@ public final class ReplicatedPartitions {
      */
     private boolean noteAbsent(Partition partition, ShardTurn turn) {
         PartitionLog log = partition.log();
-        Replication replication = partition.replication();
+        Replication replication = replicationOf(partition);
         Optional<InSyncChange> change =
                 replication.noteAbsent(log.logEndOffset(), log.epochs().entries(), turn.steadyMs());
         change.ifPresent(wanted -> ask(partition, wanted, turn));
@@ -142,7 +142,7 @@ public final class ReplicatedPartitions {
      * Partition#checkFollower}.
      */
     public void fetched(Partition partition, FollowerId follower, long startOffset, long endOffset, ShardTurn turn) {
-        Replication replication = partition.replication();
+        Replication replication = replicationOf(partition);
         long logEndOffset = partition.log().logEndOffset();
         replication.fetched(follower, endOffset, logEndOffset, turn.steadyMs());
         replication
@@ -170,7 +170,7 @@ public final class ReplicatedPartitions {
         }
         PartitionLog log = partition.log();
         long before = log.logStartOffset();
-        long start = Math.min(partition.replication().firstOffsetOfFollowers(), log.firstStoredOffset());
+        long start = Math.min(replicationOf(partition).firstOffsetOfFollowers(), log.firstStoredOffset());
         if (start > before && log.advanceLogStartOffset(start)) {
             LOG.warn(
                     "{} now begins at offset {}: the segments from offset {} on are missing on all replicas",
@@ -188,7 +188,7 @@ public final class ReplicatedPartitions {
             LOG.warn(
                     "{} refuses writes with NOT_ENOUGH_REPLICAS: its ISR is {}, and min.insync.replicas is {}. Other partitions may do so too",
                     partition,
-                    partition.replication().inSync(),
+                    replicationOf(partition).inSync(),
                     partition.settings().minInSyncReplicas());
         }
         if (to instanceof AppendReply.Receiver receiver) {
@@ -250,7 +250,7 @@ public final class ReplicatedPartitions {
 
     private void answered(Partition partition, InSyncChange change, InSyncAnswer answer, ShardTurn turn) {
         if (led.contains(partition)) {
-            partition.replication().answered(change, answer);
+            replicationOf(partition).answered(change, answer);
             burst.touch(partition, turn);
         }
     }
@@ -260,7 +260,7 @@ public final class ReplicatedPartitions {
      * that falls behind is found after 30 to 45 s.
      */
     private void lookForLagLater(Partition any, ShardTurn turn) {
-        long pauseMs = Math.max(1, any.leadership().followed().lagMaxMs() / 2);
+        long pauseMs = Math.max(1, any.asLeader().followed().lagMaxMs() / 2);
         turn.timers().at(turn.nowMs() + pauseMs, nowMs -> lookForLag(turn));
     }
 
@@ -270,15 +270,12 @@ public final class ReplicatedPartitions {
         Map<Integer, Long> found = new HashMap<>();
         Map<Integer, List<Partition>> dropped = new TreeMap<>();
         for (Partition partition : all) {
-            partition
-                    .replication()
+            replicationOf(partition)
                     .addLags(partition.log().logStartOffset(), partition.log().logEndOffset(), found);
-            partition
-                    .replication()
+            replicationOf(partition)
                     .lag(partition.log().logEndOffset(), turn.steadyMs())
                     .ifPresent(change -> {
-                        for (int id : partition
-                                .replication()
+                        for (int id : replicationOf(partition)
                                 .inSync()
                                 .filter(replica -> !change.has(replica))
                                 .toList()) {
@@ -302,6 +299,10 @@ public final class ReplicatedPartitions {
         }
     }
 
+    private static Replication replicationOf(Partition leader) {
+        return leader.asLeader().replication();
+    }
+
     Map<Integer, Long> lags() {
         return lags;
     }
@@ -312,17 +313,18 @@ public final class ReplicatedPartitions {
      * @param holdMs the limit for replicas that do not fetch. A full disk keeps nothing for them
      */
     public static TombstoneHold holdOf(Partition partition, long holdMs, ShardTurn turn) {
-        Replication replication = partition.replication();
         long pauseMs = partition.settings().log().compaction().holdMs();
         return new TombstoneHold(
-                replication == null ? Long.MAX_VALUE : replication.awaitedOffset(pauseMs, turn.steadyMs()),
-                partition.lackedOffset(),
+                partition.role() instanceof Role.Leader leader
+                        ? leader.replication().awaitedOffset(pauseMs, turn.steadyMs())
+                        : Long.MAX_VALUE,
+                partition.lowestReplicaEndOffset(),
                 partition.log().space().isShort(turn.nowMs()) ? 0 : holdMs);
     }
 
     /** The offset below which a follower may read. An election may rely on its log not growing past its note. */
     public static long boundOf(Partition partition, FollowerId follower) {
-        Optional<AbsentLog> note = partition.replication().noteOf(follower.brokerId());
+        Optional<AbsentLog> note = replicationOf(partition).noteOf(follower.brokerId());
         PartitionLog log = partition.log();
         if (note.isEmpty()) {
             return log.logEndOffset();
@@ -334,8 +336,7 @@ public final class ReplicatedPartitions {
 
     /** See {@link Replication#admitsFetch}. */
     public static boolean admitsFetch(Partition partition, FollowerId follower, long offset) {
-        return partition
-                .replication()
+        return replicationOf(partition)
                 .admitsFetch(
                         follower,
                         offset,
@@ -345,12 +346,12 @@ public final class ReplicatedPartitions {
 
     /** See {@link Replication#holdBack}. */
     public static void holdBack(Partition partition, FollowerId follower) {
-        partition.replication().holdBack(follower.brokerId());
+        replicationOf(partition).holdBack(follower.brokerId());
     }
 
     /** True if the follower is in sync, or the controller has been asked to add it. */
     public static boolean countsAsInSync(Partition partition, FollowerId follower) {
-        Replication replication = partition.replication();
-        return replication != null && replication.counted().contains(follower.brokerId());
+        return partition.role() instanceof Role.Leader leader
+                && leader.replication().counted().contains(follower.brokerId());
     }
 }

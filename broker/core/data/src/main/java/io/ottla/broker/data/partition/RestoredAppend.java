@@ -48,7 +48,7 @@ public final class RestoredAppend {
         }
         partition.awaitCommitOfStaged(to);
         burst.touch(partition, turn);
-        if (partition.replication() != null) {
+        if (partition.hasFollowers()) {
             replicated.staged(partition, to, turn);
         }
     }

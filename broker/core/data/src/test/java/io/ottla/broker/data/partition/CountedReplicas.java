@@ -8,8 +8,8 @@ public final class CountedReplicas {
 
     /** @param partition is led by this broker */
     public static ReplicaList of(Partition partition) {
-        return partition.replication() == null
-                ? ReplicaList.of(partition.leadership().leaderId())
-                : partition.replication().counted();
+        return partition.role() instanceof Role.Leader leader
+                ? leader.replication().counted()
+                : ReplicaList.of(partition.leadership().leaderId());
     }
 }
