@@ -105,7 +105,7 @@ final class AnswerQueue {
             if (close.failure().isEmpty()) {
                 connection.refuse(close.cause(), close.why());
             }
-            connection.end();
+            connection.close(CloseWhen.SENT);
         }
     }
 

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class Connection extends ChannelInboundHandlerAdapter implements FrameSink, LargeResponses.Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
-    /** A connection moves only down this list, and may skip {@link #CLOSING}. */
+    /** A connection moves only down this list, by {@link #close} or {@link #discard}. It may skip {@link #CLOSING}. */
     private enum State {
         OPEN,
         /** It takes no more requests, and closes when those in flight are answered. */
@@ -279,11 +279,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     @Override
     public void badFrame(Cause cause, String why) {
         network.metrics().badFrames().increment();
-        closeWhenAnswered(cause, why);
+        refuseInTurn(cause, why);
     }
 
-    /** Closes the connection once earlier requests have been answered. */
-    void closeWhenAnswered(Cause cause, String why) {
+    /** Queues a refusal behind the requests in flight. In its turn, the {@link AnswerQueue} records it and closes. */
+    void refuseInTurn(Cause cause, String why) {
         Exchange last = new Exchange(this, Unpooled.EMPTY_BUFFER, Pipeline.NONE);
         inFlight.add(last);
         last.answer(new Answer.Close(cause, why));
@@ -341,7 +341,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     void flushAndReadOn() {
         writer.flush();
         intake.resume();
-        endIfAnswered();
+        closeIfAnswered();
         if (mayLendSocket()
                 && inFlight.oldest().lendSocket()
                 && inFlight.oldest().isAnswerNear()) {
@@ -377,40 +377,37 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private void responsesSent() {
         watchdog.noteResponse();
         intake.resume();
-        endIfAnswered();
+        closeIfAnswered();
         loop.moveIfFree();
     }
 
     // Closing.
 
-    /** Reads no more, and closes the connection when all requests in flight have been answered. */
-    void endWhenAnswered() {
-        intake.pause();
-        endAfterLastRequest();
-    }
-
-    /** As {@link #endWhenAnswered}, but goes on reading, and so notices at once if the client closes the socket. */
-    void endAfterLastRequest() {
-        if (state == State.OPEN) {
-            state = State.CLOSING;
-        }
-        reader.stop();
-        endIfAnswered();
-    }
-
-    /** Closes the connection at once. Responses that were not sent are lost. */
-    void closeNow() {
-        state = State.CLOSED;
-        reader.stop();
-        ChannelFuture unused = channel.close();
-    }
-
-    /** Closes the connection after the responses written so far have been sent. */
-    void end() {
-        if (!isClosed()) {
-            state = State.CLOSED;
-            reader.stop();
-            writer.flushAndClose();
+    /** Closes the connection. A later call can hasten the close, but never delays it. */
+    void close(CloseWhen when) {
+        switch (when) {
+            case ANSWERED_WHILE_READING, ANSWERED -> {
+                if (when == CloseWhen.ANSWERED) {
+                    intake.pause();
+                }
+                if (state == State.OPEN) {
+                    state = State.CLOSING;
+                }
+                reader.stop();
+                closeIfAnswered();
+            }
+            case SENT -> {
+                if (state != State.CLOSED) {
+                    state = State.CLOSED;
+                    reader.stop();
+                    writer.flushAndClose();
+                }
+            }
+            case NOW -> {
+                state = State.CLOSED;
+                reader.stop();
+                ChannelFuture unused = channel.close();
+            }
         }
     }
 
@@ -455,12 +452,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
             case OutOfMemoryError full -> fail("finding memory for the request", full);
             default -> fail("reading the request", cause);
         }
-        closeNow();
+        close(CloseWhen.NOW);
     }
 
-    private void endIfAnswered() {
+    private void closeIfAnswered() {
         if (state == State.CLOSING && !loop.isMoving() && inFlight.isEmpty() && writer.unsentResponses() == 0) {
-            end();
+            close(CloseWhen.SENT);
         }
     }
 }

@@ -116,7 +116,7 @@ final class ConnectionLoop implements Executor {
         if (isRegistered) {
             loop.add(connection);
         } else {
-            connection.closeNow();
+            connection.close(CloseWhen.NOW);
             connection.discard();
         }
         settle();

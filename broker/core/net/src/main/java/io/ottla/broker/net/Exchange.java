@@ -436,7 +436,7 @@ public final class Exchange {
             connection.loop().execute(() -> answerLast(given, delayMs));
             return;
         }
-        connection.endWhenAnswered();
+        connection.close(CloseWhen.ANSWERED);
         if (delayMs == 0) {
             answer(given);
         } else {

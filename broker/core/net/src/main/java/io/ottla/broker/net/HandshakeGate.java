@@ -80,7 +80,7 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
     private void refuseCertificate(String why) {
         isOver = true;
         connection.refuseStranger(Cause.CLIENT_CERTIFICATE, why);
-        connection.closeNow();
+        connection.close(CloseWhen.NOW);
     }
 
     private void refuse(ChannelHandlerContext context, Throwable cause) {

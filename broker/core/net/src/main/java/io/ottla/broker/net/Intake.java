@@ -143,7 +143,7 @@ final class Intake implements FrameMemory {
     void endInput() {
         hasInputEnded = true;
         if (!paused) {
-            connection.endAfterLastRequest();
+            connection.close(CloseWhen.ANSWERED_WHILE_READING);
         }
     }
 
@@ -181,7 +181,7 @@ final class Intake implements FrameMemory {
         if (allProcessed && !paused) {
             channel.config().setAutoRead(true);
             if (hasInputEnded) {
-                connection.endAfterLastRequest();
+                connection.close(CloseWhen.ANSWERED_WHILE_READING);
             }
         }
         return tookFrames;

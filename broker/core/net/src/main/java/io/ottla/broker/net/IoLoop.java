@@ -12,12 +12,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * The connections of one I/O loop, with their common buffers and timers. Used by that loop, unless a method says
@@ -55,8 +55,8 @@ final class IoLoop {
     private Set<Intake> waitingForRoom = new LinkedHashSet<>();
     private boolean pollScheduled;
     private final ThreadLoad load = new ThreadLoad();
-    /** Ends the connections of a server that stops, also those that arrive later. */
-    private Consumer<Connection> ending = connection -> {};
+    /** Present once the server stops. It also holds for connections that arrive later. */
+    private Optional<CloseWhen> closing = Optional.empty();
 
     /**
      * Null until the first response. This buffer comes from the pool, where it keeps one chunk in use. The pool frees
@@ -112,12 +112,12 @@ final class IoLoop {
 
     void add(Connection connection) {
         connections.add(connection);
-        ending.accept(connection);
+        closing.ifPresent(connection::close);
     }
 
-    void endAll(Consumer<Connection> how) {
-        ending = how;
-        connections().forEach(how);
+    void closeAll(CloseWhen when) {
+        closing = Optional.of(when);
+        connections().forEach(connection -> connection.close(when));
     }
 
     /** Any thread may call this. */

@@ -87,7 +87,7 @@ final class KeptHeap implements ConnectionMemory.Keeper {
     public void closeFor(String why) {
         connection.loop().execute(() -> {
             connection.refuse(Cause.CONNECTIONS_TOO_LARGE, why);
-            connection.closeNow();
+            connection.close(CloseWhen.NOW);
         });
     }
 }

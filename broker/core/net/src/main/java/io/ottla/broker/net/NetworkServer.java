@@ -259,7 +259,7 @@ public final class NetworkServer implements AutoCloseable {
      */
     public boolean drain(Duration patience) throws InterruptedException {
         closeListeners();
-        loops.forAll(loop -> loop.eventLoop().execute(() -> loop.endAll(Connection::endWhenAnswered)));
+        loops.forAll(loop -> loop.eventLoop().execute(() -> loop.closeAll(CloseWhen.ANSWERED)));
         long deadlineNs = System.nanoTime() + patience.toNanos();
         while (places.taken() > 0 && System.nanoTime() - deadlineNs < 0) {
             TimeUnit.MILLISECONDS.sleep(DRAIN_POLL_MS);
@@ -275,7 +275,7 @@ public final class NetworkServer implements AutoCloseable {
         }
         closeListeners();
         loops.forAll(loop -> loop.eventLoop().execute(() -> {
-            loop.endAll(Connection::closeNow);
+            loop.closeAll(CloseWhen.NOW);
             loop.release();
         }));
         context.costly().threads().end(LOOPS_END_PATIENCE);

@@ -27,6 +27,6 @@ final class TlsSetup {
         LOG.info(
                 "Closing the connection of {}: its TLS key has reached its limit, so the client has to connect anew",
                 connection.info());
-        connection.endWhenAnswered();
+        connection.close(CloseWhen.ANSWERED);
     }
 }

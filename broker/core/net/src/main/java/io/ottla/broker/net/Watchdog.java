@@ -75,7 +75,7 @@ final class Watchdog {
         if (++dismissedChecks > checksMax) {
             LOG.debug("Closed the connection of {}: its client was told to leave, and is silent", connection.info());
             isDismissed = false;
-            connection.endWhenAnswered();
+            connection.close(CloseWhen.ANSWERED);
         }
     }
 
@@ -87,9 +87,10 @@ final class Watchdog {
             return;
         }
         if (connection.isOpen()) {
-            connection.endWhenAnswered();
+            connection.close(CloseWhen.ANSWERED);
         }
-        LoopTimers.after(loop.get().eventLoop(), EVICTION_MS, TimeUnit.MILLISECONDS, connection::closeNow);
+        LoopTimers.after(
+                loop.get().eventLoop(), EVICTION_MS, TimeUnit.MILLISECONDS, () -> connection.close(CloseWhen.NOW));
     }
 
     /** A request may wait for longer, unless the connection is paused: the client's end would then go unnoticed. */
@@ -97,7 +98,7 @@ final class Watchdog {
         if (++idleChecks > checksMax
                 && (inFlight.isEmpty() || connection.intake().isPaused())) {
             LOG.debug("Closed the idle connection of {}", connection.info());
-            connection.closeNow();
+            connection.close(CloseWhen.NOW);
         }
     }
 
@@ -106,7 +107,7 @@ final class Watchdog {
         if (connection.mustLogIn() && ++loginChecks > checksMax) {
             // Not worth a warning: other nodes keep silent connections in order to notice the end of this process.
             LOG.debug("Closed the connection of {}: it has not logged in in time", connection.info());
-            connection.closeNow();
+            connection.close(CloseWhen.NOW);
         }
     }
 
@@ -125,7 +126,7 @@ final class Watchdog {
         }
         if (readsNothing && writer.hasFileIn(files -> !files.grants(FileBudget.Claim.MORE_FOR_FOLLOWER))) {
             connection.refuse(Cause.CLIENT_STALLED, "it does not read its responses, and their open files are needed");
-            connection.closeNow();
+            connection.close(CloseWhen.NOW);
             return;
         }
         boolean isMemoryShort = slowReadingChecks > 0 || (writer.unsentBytes() > 0 && backpressure.isFullOfResponses());
@@ -133,13 +134,13 @@ final class Watchdog {
             connection.refuse(
                     Cause.CLIENT_STALLED,
                     "it does not read its responses of " + writer.unsentBytes() + " bytes, and memory is short");
-            connection.closeNow();
+            connection.close(CloseWhen.NOW);
             return;
         }
         int frameBytes = connection.reader().checkForStalledFrame();
         if (frameBytes > 0 && !connection.intake().isPaused() && backpressure.isShort()) {
             connection.reader().stop();
-            connection.closeWhenAnswered(
+            connection.refuseInTurn(
                     Cause.CLIENT_STALLED,
                     "it sends a frame of " + frameBytes + " bytes too slowly, while others wait for memory");
         }
