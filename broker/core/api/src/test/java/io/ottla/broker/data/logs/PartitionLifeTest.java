@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
+import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.net.LogLines;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
@@ -106,7 +107,7 @@ class PartitionLifeTest {
         requests.appendAll("topic", 0, "a");
         SimulatedBroker next = broker.startAgain(broker.disk.afterKill());
         Requests cold = new Requests(next);
-        try (LogLines lines = new LogLines("io.ottla.storage.log.ColdReads")) {
+        try (LogLines lines = new LogLines(PartitionFailures.class)) {
             cold.sendFetch(Requests.fetchRequest("topic", Requests.at(0, 0)));
             next.turnShards();
             next.apply(new RemoveTopicRecord().topicId(id));
