@@ -1,6 +1,6 @@
 package io.ottla.broker.cli;
 
-import static io.ottla.broker.status.Words.some;
+import static io.ottla.broker.text.Words.some;
 
 import io.ottla.broker.provision.plan.Change;
 import io.ottla.broker.provision.plan.Plan;

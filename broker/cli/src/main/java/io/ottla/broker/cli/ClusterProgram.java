@@ -6,7 +6,7 @@ import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.PropertiesFile;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.config.TestListener;
-import io.ottla.broker.node.machine.Modules;
+import io.ottla.broker.part.machine.Modules;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.broker.text.option.Arguments;
 import io.ottla.broker.text.option.Option;

@@ -1,6 +1,5 @@
 package io.ottla.broker.cli;
 
-import io.ottla.bridge.Distribution;
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.cli.init.EmptyData;
 import io.ottla.broker.config.Endpoint;
@@ -8,6 +7,7 @@ import io.ottla.broker.config.Listener;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.metrics.prometheus.MetricsEndpoint;
+import io.ottla.broker.text.Distribution;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.storage.dirs.DataFolderException;
 import java.io.IOException;

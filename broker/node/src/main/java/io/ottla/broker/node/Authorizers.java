@@ -1,8 +1,8 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.config.NodeConfig;
-import io.ottla.broker.net.dispatch.Access;
 import io.ottla.broker.net.dispatch.Authorizer;
+import io.ottla.broker.part.Gatekeeper;
 import io.ottla.broker.security.acl.AclAuthorizer;
 import io.ottla.broker.security.acl.LetterAuthorizer;
 import io.ottla.controller.Controller;
@@ -14,14 +14,8 @@ import java.util.Optional;
 public final class Authorizers {
     private Authorizers() {}
 
-    static Authorizer of(NodeConfig settings, Controller controller, Optional<PluginWiring> plugins) {
-        Authorizer builtIn = builtIn(settings, controller);
-        return new LetterAuthorizer(plugins.isPresent() ? plugins.get().around(builtIn) : builtIn, controller::image);
-    }
-
-    /** The rights of a node that asks itself. They reach no ACLs that a plug-in keeps. */
-    static Access ownAccess(NodeConfig settings) {
-        return AccessKeys.policy(settings.configs().given()).isPresent() ? Access.OWN : Access.UNLIMITED;
+    static Authorizer of(NodeConfig settings, Controller controller, Gatekeeper gatekeeper) {
+        return new LetterAuthorizer(gatekeeper.around(builtIn(settings, controller)), controller::image);
     }
 
     private static Authorizer builtIn(NodeConfig settings, Controller controller) {

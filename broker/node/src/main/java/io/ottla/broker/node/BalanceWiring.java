@@ -4,6 +4,8 @@ import io.ottla.broker.config.BalanceSettings;
 import io.ottla.broker.control.balance.ClusterAdmin;
 import io.ottla.broker.control.balance.Filler;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
+import io.ottla.broker.part.BrokerPart;
+import io.ottla.broker.part.Node;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.NodeClient;

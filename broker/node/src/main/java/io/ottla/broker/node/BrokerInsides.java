@@ -5,13 +5,12 @@ import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.data.logs.PartitionService;
-import io.ottla.broker.node.machine.Machine;
+import io.ottla.broker.part.FeatureParts;
+import io.ottla.broker.part.machine.Machine;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.NodeClient;
-import io.ottla.broker.schemas.Schemas;
 import io.ottla.controller.Controller;
 import io.ottla.wire.io.ApiMessage;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -19,7 +18,7 @@ import java.util.function.UnaryOperator;
  * The parts of a running broker that the control for tests uses.
  *
  * @param others asks other brokers in the name of this one
- * @param schemas empty without {@code ottla.schemas.listener}
+ *
  */
 public record BrokerInsides(
         RunningBroker running,
@@ -27,7 +26,7 @@ public record BrokerInsides(
         PartitionService partitions,
         Coordinators<GroupCommand, GroupEvent, ApiMessage> groups,
         BrokerCalls others,
-        Optional<Schemas> schemas) {
+        FeatureParts features) {
     private static final int ANSWER_TIMEOUT_MS = 5_000;
 
     /**
@@ -46,13 +45,9 @@ public record BrokerInsides(
         BrokerRole broker = start.broker().orElseThrow();
         NetworkWiring network = broker.network();
         // These connections end with the listeners' I/O loop.
-        var others = new NodeClient(network.connections(network.toBrokers()), broker::addressOf, ANSWER_TIMEOUT_MS);
+        var others = new NodeClient(
+                network.connections(network.toBrokers()), broker.replication()::addressOf, ANSWER_TIMEOUT_MS);
         return new BrokerInsides(
-                running,
-                network.controller(),
-                broker.partitions(),
-                broker.groups().coordinators(),
-                others,
-                running.schemaRegistryUrl().map(any -> broker.schemas().service()));
+                running, network.controller(), broker.partitions(), broker.groups(), others, start.parts());
     }
 }

@@ -1,108 +1,94 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.api.ResponseCosts;
-import io.ottla.broker.api.discovery.ActivityQuestion;
 import io.ottla.broker.api.discovery.DiscoveryHandlers;
 import io.ottla.broker.api.discovery.GiveUpQuestion;
 import io.ottla.broker.api.discovery.OwnQuestion;
 import io.ottla.broker.api.quorum.QuorumHandlers;
-import io.ottla.broker.api.sign.Sign;
-import io.ottla.broker.api.sign.Signs;
-import io.ottla.broker.console.Findings;
-import io.ottla.broker.console.MirrorLags;
-import io.ottla.broker.console.Tiers;
-import io.ottla.broker.console.action.Declarations;
-import io.ottla.broker.console.history.HistorySource;
 import io.ottla.broker.control.membership.Membership;
 import io.ottla.broker.control.membership.RegisteredDirs;
-import io.ottla.broker.data.follow.CopiedPartitions;
-import io.ottla.broker.data.follow.KeptOffsets;
+import io.ottla.broker.coordinator.group.part.GroupCommand;
+import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.runtime.Coordinators;
+import io.ottla.broker.data.append.BatchSender;
 import io.ottla.broker.data.logs.PartitionService;
-import io.ottla.broker.data.repair.Repairs;
-import io.ottla.broker.data.repair.ReplicaStatus;
-import io.ottla.broker.meter.RequestErrors;
+import io.ottla.broker.data.share.SharePartitions;
+import io.ottla.broker.data.share.state.ShareStates;
 import io.ottla.broker.net.dispatch.HandlerTable;
 import io.ottla.broker.net.dispatch.quota.ClientQuotas;
-import io.ottla.broker.net.tls.TlsEndpoints;
-import io.ottla.broker.peer.PeerAddress;
-import io.ottla.broker.peer.PeerCalls;
-import io.ottla.broker.peer.client.NodeClient;
-import io.ottla.broker.status.lag.GroupLags;
-import io.ottla.broker.tier.TierSigns;
+import io.ottla.broker.part.Broker;
+import io.ottla.broker.part.BrokerPart;
+import io.ottla.broker.part.ControllerAccess;
+import io.ottla.broker.part.Faults;
+import io.ottla.broker.part.Node;
+import io.ottla.broker.part.Replication;
 import io.ottla.controller.Controller;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.dirs.LogDirs;
+import io.ottla.wire.io.ApiMessage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 
 /** A node's broker: the list of its parts, and the steps of their start. Used on the thread that starts the node. */
-final class BrokerRole {
-    private static final BrokerPart ABSENT = new BrokerPart() {};
+final class BrokerRole implements Broker {
 
     private final Node node;
     private final NetworkWiring network;
     private final MembershipWiring membership;
     private final PartitionWiring partitions;
-    private final TierWiring tier;
     private final GroupWiring groups;
     private final ReplicationWiring replication;
     private final ClockWiring clock;
-    private final SchemaWiring schemas;
     private final TrafficWiring traffic;
-    private final TierReadWiring tierReads;
     private final ShareStateWiring shareStates;
     private final ShareWiring shares;
     private final RepairWiring repair;
     private final StallWiring stalls;
-    private final TelemetryWiring telemetry;
-    private final ActivityWiring activity;
-    private final Optional<MirrorWiring> mirrors;
-    private final Optional<ProvisionWiring> provision;
+    private final DeadLetterWiring deadLetters;
+    private final Faults faults;
+    private final List<BrokerPart> ofFeatures;
 
     /** The parts get each image in this order. The network comes last, since it lets clients in. */
-    private final List<BrokerPart> parts;
+    private final List<BrokerPart> parts = new ArrayList<>();
+
+    /** Both are set by {@link #serve}, before clients are let in. */
+    private volatile Handlers handlers;
+
+    private volatile HandlerTable table;
 
     /** Prepares the parts. They start their work in {@link #serve}. */
-    BrokerRole(Node node, NetworkWiring network, LogDirs dirs) {
+    BrokerRole(Node node, NetworkWiring network, LogDirs dirs, List<BrokerPart> ofFeatures) {
         this.node = node;
+        this.ofFeatures = ofFeatures;
         this.network = network;
         // The folders are read first, since another thread owns them once the partitions exist.
         membership = new MembershipWiring(node, network, RegisteredDirs.of(dirs));
         partitions = new PartitionWiring(node, network.shards(), dirs, membership, membership::epoch);
         PartitionService service = partitions.service();
-        tier = new TierWiring(node, service);
+
         replication = new ReplicationWiring(node, network, service, membership::epoch);
         clock = new ClockWiring(node, service, replication, partitions.clockHold());
-        if (tier.tiering().isPresent()) {
-            TierFollowWiring.start(node, tier.tiering().get(), service, replication);
+        for (BrokerPart part : ofFeatures) {
+            part.extendLogs(service, replication);
         }
         shareStates = new ShareStateWiring(node, service, replication);
         groups = new GroupWiring(node, service, shareStates);
         var transactions =
                 new TransactionWiring(node, network.shards(), service, groups, replication.others(), membership::epoch);
-        schemas = new SchemaWiring(node, network, service, replication);
-        traffic = new TrafficWiring(node, network.shards(), service, transactions.guards(), schemas);
-        tierReads = new TierReadWiring(node, tier, service);
-        var deadLetters = new DeadLetterWiring(node, service, replication);
-        tier.exportThrough(deadLetters, service);
+
+        traffic = new TrafficWiring(node, network.shards(), service, transactions.guards());
+        deadLetters = new DeadLetterWiring(node, service, replication);
+
         shares = new ShareWiring(node, service, shareStates, deadLetters, traffic.quotas());
         repair = new RepairWiring(node, network, service, replication, membership::epoch);
         stalls = new StallWiring(node, network, membership, partitions, replication.others());
         var scrub = new ScrubWiring(node, service.partitions());
-        telemetry = new TelemetryWiring(node);
-        activity = new ActivityWiring(node, this);
-        mirrors = node.settings().configs().namesSources()
-                ? Optional.of(new MirrorWiring(node, network, service, replication.others()))
-                : Optional.empty();
-        provision = provisionIfDeclared();
-        parts = List.of(
+        parts.addAll(List.of(
                 partitions,
-                tier,
                 shareStates,
                 groups,
                 new ShareGroupWiring(groups, shareStates, service, replication),
@@ -112,31 +98,17 @@ final class BrokerRole {
                 stalls,
                 clock,
                 traffic,
-                tierReads,
                 shares,
                 replication,
                 new ReachWiring(node, network, membership, replication, service.views(), stalls),
                 repair,
                 scrub,
                 new BalanceWiring(node, network, replication.others()),
-                new BackupWiring(tier, service, groups, shareStates),
                 new LogReportWiring(node, service),
-                new IgnoredKeysWatch(node.settings()),
-                telemetry,
-                schemas,
-                mirrors.isPresent() ? mirrors.get() : ABSENT,
-                provision.isPresent() ? provision.get() : ABSENT,
-                network);
-    }
-
-    Declarations declarations() {
-        return provision.isPresent() ? provision.get().declarations() : Declarations.NONE;
-    }
-
-    private Optional<ProvisionWiring> provisionIfDeclared() {
-        return node.settings().declaresResources()
-                ? Optional.of(new ProvisionWiring(node, network, replication.others()))
-                : Optional.empty();
+                new IgnoredKeysWatch(node.settings())));
+        parts.addAll(ofFeatures);
+        parts.add(network);
+        faults = new BrokerFaults(node, this, stalls, repair, replication, parts);
     }
 
     /**
@@ -150,13 +122,12 @@ final class BrokerRole {
             throws IOException, TimeoutException, InterruptedException {
         ControllerAccess cluster = new ControllerAccess(controller, quorum.map(QuorumEndpoint::link), beforeStop);
         quorum.ifPresent(endpoint -> stalls.tellOthersOn(endpoint.loop()));
-        parts.forEach(part -> part.follow(cluster));
-        HandlerTable handlers = handlers(cluster, quorum);
-        schemas.askThrough(handlers);
-        if (mirrors.isPresent()) {
-            mirrors.get().askThrough(handlers);
-        }
-        network.serve(handlers, traffic.quotas());
+        // The logs come first, with what features have added to them, since all other parts use the logs.
+        parts.getFirst().follow(cluster);
+        ofFeatures.forEach(part -> part.followLogs(cluster));
+        parts.stream().skip(1).forEach(part -> part.follow(cluster));
+        table = makeHandlers(cluster, quorum);
+        network.serve(table, traffic.quotas());
         parts.forEach(part -> part.beforeJoin(cluster));
         FirstFolderReports folders = membership.join(cluster, partitions);
 
@@ -175,24 +146,27 @@ final class BrokerRole {
         folders.sendAll();
         node.progress().complete();
         parts.forEach(BrokerPart::begin);
-        if (provision.isPresent()) {
-            provision.get().awaitSettled();
+        for (BrokerPart part : parts) {
+            part.settle();
         }
     }
 
-    private HandlerTable handlers(ControllerAccess cluster, Optional<QuorumEndpoint> quorum) {
-        Handlers handlers = new Handlers(
-                node.settings(), cluster.controller(), cluster.commands(), network.tls(), node.mutations());
+    private HandlerTable makeHandlers(ControllerAccess cluster, Optional<QuorumEndpoint> quorum) {
+        handlers = new Handlers(
+                node.settings(),
+                cluster.controller(),
+                cluster.commands(),
+                network.tls(),
+                node.mutations(),
+                node.hooks());
         handlers.tellOfStop(clock::isAfterStop);
-        handlers.addDiscovery(network.nodeAddresses(), provision);
+        handlers.addDiscovery(network.nodeAddresses());
         handlers.add(DiscoveryHandlers.ofCluster(
-                cluster.controller()::image, network.nodeAddresses(), this::signs, stalls.notices(), questions()));
+                cluster.controller()::image, network.nodeAddresses(), faults::signs, stalls.notices(), questions()));
         parts.forEach(part -> handlers.add(part.handlers(cluster)));
         handlers.add(quorum.map(QuorumEndpoint::voterHandlers)
                 .orElseGet(() -> QuorumHandlers.forLoneVoter(cluster.controller())));
-        if (provision.isPresent()) {
-            provision.get().askThrough(handlers.table(Optional.empty()));
-        }
+
         return handlers.table(cluster.link())
                 .chargedBy(new ResponseCosts(cluster.controller()::image, node.budget()))
                 .namingTopicsBy(id -> partitions().views().current().nameOf(id));
@@ -200,141 +174,68 @@ final class BrokerRole {
 
     private List<OwnQuestion> questions() {
         List<OwnQuestion> questions = new ArrayList<>();
-        questions.add(new GiveUpQuestion(this::repairs));
-        questions.add(new ActivityQuestion(activity));
-        if (mirrors.isPresent()) {
-            questions.add(mirrors.get().question());
-        }
-        if (network.accounting().isPresent()) {
-            questions.add(network.accounting().get().question());
-        }
+        questions.add(new GiveUpQuestion(repair::repairs));
+        questions.addAll(node.hooks().questions());
         return List.copyOf(questions);
     }
 
-    /** Empty if no other node can join this one. Called after {@link #serve}. */
-    Optional<Repairs> repairs() {
-        return repair.repairs();
-    }
-
-    /** The faults and repairs that the console shows. Called after {@link #serve}. */
-    Findings.Source findings() {
-        return new Findings.Source(
-                () -> stalls.trouble().isPresent(),
-                this::troubledReplicas,
-                this::keptOffsets,
-                tier.tiering().isPresent() ? Optional.of(tiers()) : Optional.empty(),
-                this::signs);
-    }
-
-    Optional<MirrorLags> mirrorLags() {
-        return mirrors.isPresent() ? Optional.of(new MirrorLags(partitions().views()::current)) : Optional.empty();
-    }
-
-    private List<ReplicaStatus> troubledReplicas() {
-        return repairs().map(Repairs::snapshot).orElse(List.of());
-    }
-
-    private List<KeptOffsets> keptOffsets() {
-        return replication.copied().map(CopiedPartitions::kept).orElse(List.of());
-    }
-
-    /** The faults that only this broker knows. Any thread may ask, and none waits for a disk. */
-    private List<Sign> signs() {
-        List<Sign> signs = new ArrayList<>(Signs.ofReplicas(troubledReplicas()));
-        signs.addAll(Signs.ofKept(keptOffsets()));
-        signs.addAll(Signs.ofBudget(node.budget()));
-        signs.addAll(Signs.ofMissingSources(partitions().views().current()));
-        signs.addAll(Signs.ofRestores(partitions().views().current()));
-        tier.tiering().ifPresent(tiering -> signs.addAll(TierSigns.of(tiering.snapshot())));
-        network.tls()
-                .map(TlsEndpoints::certificates)
-                .orElse(Map.of())
-                .forEach((listener, own) -> Signs.ofCertificate(
-                                "the listener " + listener, own, node.machine().nowMs())
-                        .ifPresent(signs::add));
-        parts.forEach(part -> signs.addAll(part.signs()));
-        return signs;
-    }
-
-    private Tiers tiers() {
-        return new Tiers(
-                tier.tiering().orElseThrow()::snapshot,
-                topic -> partitions().views().current().settingsOf(topic).isTiered());
-    }
-
-    ClientQuotas quotas() {
-        return traffic.quotas();
-    }
-
-    TierReadWiring tierReads() {
-        return tierReads;
-    }
-
-    ShareWiring shares() {
-        return shares;
-    }
-
-    SchemaWiring schemas() {
-        return schemas;
-    }
-
-    TierWiring tier() {
-        return tier;
-    }
-
-    StallWiring stalls() {
-        return stalls;
-    }
-
-    TelemetryWiring telemetry() {
-        return telemetry;
-    }
-
-    NetworkWiring network() {
+    @Override
+    public NetworkWiring network() {
         return network;
     }
 
-    PartitionService partitions() {
+    @Override
+    public PartitionService partitions() {
         return partitions.service();
     }
 
-    /** Prepares the reading of lags for the metrics. It gets connections of its own, since old batches are slow to read. */
-    GroupLags groupLags() {
-        // Under this name, its errors are not shown as those of clients.
-        PeerCalls peers = network.connections(network.toBrokers().named(RequestErrors.CONSOLE_CLIENT_ID));
-        node.parts().add("The connections for the lags of groups", peers::close);
-        return groupLags(peers);
+    @Override
+    public Replication replication() {
+        return replication;
     }
 
-    GroupLags groupLags(PeerCalls peers) {
-        var brokers = new NodeClient(peers, this::addressOf, GroupLags.ANSWER_TIMEOUT_MS);
-        return new GroupLags(groups.coordinators(), shareStates::states, partitions(), brokers);
+    @Override
+    public Coordinators<GroupCommand, GroupEvent, ApiMessage> groups() {
+        return groups.coordinators();
     }
 
-    /** The sources of the console's history. The other brokers are asked as this node, since no user may be logged in. */
-    HistorySource historySource() {
-        // Responses keep their order. On a shared connection, ListOffsets for this broker's report would wait behind
-        // the other broker's report, which waits in the same way.
-        PeerCalls peers = network.connections(network.toBrokers().named(RequestErrors.CONSOLE_CLIENT_ID));
-        node.parts().add("The connections for the reports of brokers", peers::close);
-        return new HistorySource(
-                partitions().views()::current,
-                activity,
-                new NodeClient(peers, this::addressOf, HistorySource.ANSWER_TIMEOUT_MS),
-                node.machine()::steadyMs);
+    @Override
+    public ShareStates shareStates() {
+        return shareStates.states();
     }
 
-    /** Where a broker listens for other brokers; empty if that is unknown. */
-    Optional<PeerAddress> addressOf(int brokerId) {
-        return replication.others().flatMap(others -> others.addressOf(brokerId));
+    @Override
+    public Optional<SharePartitions> sharePartitions() {
+        return shares.partitions();
     }
 
-    GroupWiring groups() {
-        return groups;
+    @Override
+    public BatchSender newBatchSender() {
+        return deadLetters.batches();
     }
 
-    /** The registration of the broker. Called after {@link #serve}. */
-    Membership membership() {
+    @Override
+    public ClientQuotas quotas() {
+        return traffic.quotas();
+    }
+
+    @Override
+    public Faults faults() {
+        return faults;
+    }
+
+    @Override
+    public HandlerTable handlers() {
+        return table;
+    }
+
+    @Override
+    public HandlerTable localHandlers() {
+        return handlers.table(Optional.empty());
+    }
+
+    @Override
+    public Membership membership() {
         return membership.member();
     }
 }

@@ -8,6 +8,7 @@ import io.ottla.broker.node.format.FirstUser;
 import io.ottla.broker.node.format.FirstVoters;
 import io.ottla.broker.node.format.FolderFormat;
 import io.ottla.broker.node.format.FormatOptions;
+import io.ottla.broker.part.Node;
 import io.ottla.controller.decide.Ids;
 import io.ottla.controller.image.ListenerEndpoint;
 import io.ottla.controller.image.SecurityImage;

@@ -2,6 +2,7 @@ package io.ottla.broker.node;
 
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.QuorumSettings;
+import io.ottla.broker.part.Node;
 import io.ottla.controller.decide.Ids;
 import io.ottla.controller.driver.MetadataCheck;
 import io.ottla.controller.driver.TieredTopics;

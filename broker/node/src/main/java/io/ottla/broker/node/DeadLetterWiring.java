@@ -6,6 +6,8 @@ import io.ottla.broker.data.deadletter.DeadLetterWriter;
 import io.ottla.broker.data.deadletter.DeadLetters;
 import io.ottla.broker.data.deadletter.LetterSender;
 import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.part.ControllerAccess;
+import io.ottla.broker.part.Node;
 import io.ottla.broker.peer.PeerCalls;
 import java.util.Optional;
 

@@ -2,6 +2,7 @@ package io.ottla.broker.node;
 
 import io.ottla.broker.control.membership.DirectoryReports;
 import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.part.Node;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
 import io.ottla.controller.image.PartitionRegistration;
 import java.util.List;

@@ -26,22 +26,17 @@ import io.ottla.broker.net.dispatch.quota.MutationQuotas;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsException;
 import io.ottla.broker.net.tls.TlsSettings;
-import io.ottla.broker.schemas.TopicRules;
+import io.ottla.broker.part.ControllerAccess;
+import io.ottla.broker.part.Hooks;
 import io.ottla.controller.Controller;
 import io.ottla.controller.configdef.BrokerConfigs;
-import io.ottla.controller.decide.CreateTopics.NewTopic;
-import io.ottla.controller.decide.ExpectedBrokers;
-import io.ottla.registry.topic.SchemaTopic;
 import io.ottla.wire.api.VersionRange;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 
 /**
  * The handlers of all APIs that the broker offers to clients. The response to ApiVersions lists these APIs. Filled on
@@ -52,6 +47,7 @@ final class Handlers {
     private final Controller controller;
     private final BrokerCommands commands;
     private final Optional<TlsEndpoints> tls;
+    private final Hooks hooks;
     private final List<ApiHandler<?, ?>> all = new ArrayList<>();
     private BooleanSupplier isAfterStop = () -> false;
 
@@ -66,7 +62,9 @@ final class Handlers {
             Controller controller,
             BrokerCommands commands,
             Optional<TlsEndpoints> tls,
-            MutationQuotas mutations) {
+            MutationQuotas mutations,
+            Hooks hooks) {
+        this.hooks = hooks;
         this.tls = tls;
         this.settings = settings;
         this.controller = controller;
@@ -106,7 +104,7 @@ final class Handlers {
         List<ApiHandler<?, ?>> offered =
                 new ArrayList<>(link.isPresent() ? link.get().forwarding(all) : all);
         ApiVersionsHandler.Offer offer = (key, own) -> {
-            if (TelemetryWiring.hides(key, settings, controller)) {
+            if (!hooks.isOffered(key)) {
                 return VersionRange.EMPTY;
             }
             return link.isPresent() ? link.get().offered(key, own) : own;
@@ -117,44 +115,22 @@ final class Handlers {
     }
 
     /** @param addresses tells clients where to reach each broker */
-    void addDiscovery(NodeAddresses addresses, Optional<ProvisionWiring> provision) {
+    void addDiscovery(NodeAddresses addresses) {
         all.addAll(DiscoveryHandlers.ofBroker(
                 controller::image,
                 addresses,
-                settings.broker().autoCreateTopics() ? Optional.of(autoCreation(provision)) : Optional.empty(),
+                settings.broker().autoCreateTopics() ? Optional.of(autoCreation()) : Optional.empty(),
                 coordinatorTopics(settings, controller, commands),
                 settings.broker().maxRequestPartitions()));
     }
 
-    private AutoCreation autoCreation(Optional<ProvisionWiring> provision) {
-        Map<String, Supplier<NewTopic>> planned = new HashMap<>(plannedTopics());
-        List<AutoCreation.Reservation> reservations = new ArrayList<>();
-        if (settings.configs().namesSources()) {
-            reservations.add(MirrorWiring.chosenNames(settings, controller::image));
-        }
-        if (provision.isPresent()) {
-            provision.get().plannedTopics().forEach(planned::putIfAbsent);
-            reservations.add(provision.get().pendingNames());
-        }
-        return new AutoCreation(
-                commands::createTopics, AutoCreation.Defaults.of(settings.configs()), planned, reservations);
-    }
-
-    /** With the cluster's defaults, the registry's topic would lose its schemas. */
-    private Map<String, Supplier<NewTopic>> plannedTopics() {
-        return settings.schemasListener().isPresent()
-                ? Map.of(SchemaTopic.NAME, () -> TopicRules.newTopic(brokersForSchemas(settings, controller)))
-                : Map.of();
-    }
-
-    /** The default for replicas counts too, since brokers that are no voters may not all have registered yet. */
-    static int brokersForSchemas(NodeConfig settings, Controller controller) {
-        return Math.max(settings.configs().values().intValue("default.replication.factor"), brokers(controller));
+    private AutoCreation autoCreation() {
+        return hooks.autoCreation(commands::createTopics, AutoCreation.Defaults.of(settings.configs()));
     }
 
     static CoordinatorTopics coordinatorTopics(NodeConfig settings, Controller controller, BrokerCommands commands) {
         TopicCreator creator = commands::createTopics;
-        IntSupplier brokers = () -> brokers(controller);
+        IntSupplier brokers = () -> ControllerAccess.expectedBrokers(controller);
         GroupCoordinatorSettings groups = settings.groups();
         return new CoordinatorTopics(
                 InternalTopicCreation.ofOffsets(
@@ -165,13 +141,6 @@ final class Handlers {
                         brokers),
                 InternalTopicCreation.ofTransactions(creator, settings.transactions(), brokers),
                 InternalTopicCreation.ofShareStates(creator, ShareCoordinatorSettings.of(settings.configs()), brokers));
-    }
-
-    /** The number of brokers in the cluster, up to three. By default, a new internal topic gets as many replicas. */
-    private static int brokers(Controller controller) {
-        List<Integer> voters =
-                controller.quorum().voters().stream().map(voter -> voter.id()).toList();
-        return ExpectedBrokers.replicas(controller.image().nodes(), voters);
     }
 
     /** The reason why the broker could not use the keys and certificates of a changed configuration. */

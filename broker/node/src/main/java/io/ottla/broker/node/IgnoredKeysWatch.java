@@ -3,6 +3,8 @@ package io.ottla.broker.node;
 import io.ottla.broker.api.sign.Sign;
 import io.ottla.broker.config.DynamicKeys;
 import io.ottla.broker.config.NodeConfig;
+import io.ottla.broker.part.BrokerPart;
+import io.ottla.broker.part.ControllerAccess;
 import io.ottla.broker.text.LogText;
 import io.ottla.controller.ImageListener;
 import io.ottla.controller.configdef.BrokerConfigs;

@@ -4,6 +4,9 @@ import io.ottla.broker.control.report.HostedLogs;
 import io.ottla.broker.control.report.LogReporter;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.part.BrokerPart;
+import io.ottla.broker.part.ControllerAccess;
+import io.ottla.broker.part.Node;
 import io.ottla.broker.shard.Shard;
 
 /** The reports about logs, for elections and reassignments. A node that no other can join has no logs to compare. */

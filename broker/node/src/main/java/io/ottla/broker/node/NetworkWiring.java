@@ -14,7 +14,12 @@ import io.ottla.broker.net.dispatch.RequestQuota;
 import io.ottla.broker.net.dispatch.address.ConnectionQuotas;
 import io.ottla.broker.net.dispatch.quota.QuotaWindow;
 import io.ottla.broker.net.tls.TlsEndpoints;
-import io.ottla.broker.node.machine.Server;
+import io.ottla.broker.part.BrokerNetwork;
+import io.ottla.broker.part.BrokerPart;
+import io.ottla.broker.part.ControllerAccess;
+import io.ottla.broker.part.Gatekeeper;
+import io.ottla.broker.part.Node;
+import io.ottla.broker.part.machine.Server;
 import io.ottla.broker.peer.FetchMemory;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.PeerSettings;
@@ -34,7 +39,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The broker's listeners, the shards that work on their requests, and connections to other nodes. */
-final class NetworkWiring implements BrokerPart {
+final class NetworkWiring implements BrokerPart, BrokerNetwork {
     /** The time that clients have to read their last answers. Waiting requests are answered at once. */
     private static final Duration DRAIN_PATIENCE = Duration.ofSeconds(10);
 
@@ -44,12 +49,11 @@ final class NetworkWiring implements BrokerPart {
     private final Node node;
     private final NodeConfig settings;
     private final Optional<TlsEndpoints> tls;
-    private final Optional<PluginWiring> plugins;
+    private final Gatekeeper gatekeeper;
     private final ClientAddresses addresses;
     private final Shards shards;
     private final List<ListenAddress> wanted;
     private final Server server;
-    private final Optional<AccountingWiring> accounting;
 
     /** Has the credentials for logins. Set before clients are let in. */
     private volatile Controller controller;
@@ -60,10 +64,10 @@ final class NetworkWiring implements BrokerPart {
     private FetchMemory fetchMemory;
 
     /** Starts the shards and opens the listeners, without accepting connections yet. */
-    NetworkWiring(Node node, Optional<TlsEndpoints> tls, Optional<PluginWiring> plugins) throws IOException {
+    NetworkWiring(Node node, Optional<TlsEndpoints> tls) throws IOException {
         this.node = node;
         this.tls = tls;
-        this.plugins = plugins;
+        this.gatekeeper = node.hooks().gatekeeper();
         this.settings = node.settings();
         this.addresses = new ClientAddresses(
                 settings.network(),
@@ -72,8 +76,6 @@ final class NetworkWiring implements BrokerPart {
         this.shards = startShards(node);
         this.wanted = settings.network().toBind(tls, () -> controller.image().security(), node.metrics());
         this.server = openListeners();
-        this.accounting =
-                settings.accountsTraffic() ? Optional.of(new AccountingWiring(node, server)) : Optional.empty();
     }
 
     private static Shards startShards(Node node) {
@@ -86,11 +88,7 @@ final class NetworkWiring implements BrokerPart {
 
     private Server openListeners() throws IOException {
         Server opened = node.machine()
-                .bind(
-                        plugins.isPresent() ? plugins.get().withLogins(wanted) : wanted,
-                        settings.network().server(),
-                        Optional.of(shards),
-                        node.metrics());
+                .bind(gatekeeper.withLogins(wanted), settings.network().server(), Optional.of(shards), node.metrics());
         opened.recordIn(node.refusals());
         node.parts().add("The listeners", opened::close);
         return opened;
@@ -108,7 +106,7 @@ final class NetworkWiring implements BrokerPart {
     }
 
     void serve(HandlerTable handlers, RequestQuota quota) {
-        authorizer = Authorizers.of(settings, controller, plugins);
+        authorizer = Authorizers.of(settings, controller, gatekeeper);
         server.serve(handlers, authorizer, quota);
         node.parts().add("The connections", server::close);
     }
@@ -144,35 +142,33 @@ final class NetworkWiring implements BrokerPart {
         server.drain(DRAIN_PATIENCE);
     }
 
-    /** This node's own controller. Called after {@link #follow}. */
-    Controller controller() {
+    @Override
+    public Controller controller() {
         return controller;
     }
 
-    /** Called after {@link #serve}. */
-    Authorizer authorizer() {
+    @Override
+    public Authorizer authorizer() {
         return authorizer;
     }
 
-    /** Lets an HTTP port try logins at the listener with this name, which has SASL. */
-    LoginTrial loginTrial(String name) {
+    @Override
+    public LoginTrial loginTrial(String name) {
         var logins = (SaslLogins) wanted.stream()
                 .filter(listener -> listener.name().equals(name))
                 .findFirst()
                 .flatMap(ListenAddress::logins)
                 .orElseThrow();
-        return logins.trialWith(plugins.isPresent() ? plugins.get().mechanismsOf(name) : Map.of());
+        return logins.trialWith(gatekeeper.mechanismsOf(name));
     }
 
-    Server server() {
+    @Override
+    public Server server() {
         return server;
     }
 
-    Optional<AccountingWiring> accounting() {
-        return accounting;
-    }
-
-    Shards shards() {
+    @Override
+    public Shards shards() {
         return shards;
     }
 
@@ -185,7 +181,8 @@ final class NetworkWiring implements BrokerPart {
         return addresses.endpoints(server.listeners());
     }
 
-    List<ListenerEndpoint> endpointsToRegister() {
+    @Override
+    public List<ListenerEndpoint> endpointsToRegister() {
         return addresses.toRegister(server.listeners());
     }
 
@@ -193,8 +190,8 @@ final class NetworkWiring implements BrokerPart {
         return new NodeAddresses(node.id(), addresses.unadvertised());
     }
 
-    /** The address of the listener with this name, as reached from this machine. */
-    InetSocketAddress ownAddress(String name) {
+    @Override
+    public InetSocketAddress ownAddress(String name) {
         InetSocketAddress bound = server.listeners().stream()
                 .filter(listener -> listener.name().equals(name))
                 .findFirst()
@@ -205,17 +202,18 @@ final class NetworkWiring implements BrokerPart {
                 : bound;
     }
 
-    PeerCalls connections(PeerSettings peers) {
+    @Override
+    public PeerCalls connections(PeerSettings peers) {
         return server.loop().connections(peers, node.random());
     }
 
-    /** Connections that may carry many records. They cannot move to another loop, so they are spread from the start. */
-    PeerCalls busyConnections(PeerSettings peers) {
+    @Override
+    public PeerCalls busyConnections(PeerSettings peers) {
         return server.loop(busySets.getAndIncrement() % BUSY_LOOPS).connections(peers, node.random());
     }
 
-    /** The memory for the records that followers and mirrors fetch. Called by the thread that starts the node. */
-    FetchMemory fetchMemory() {
+    @Override
+    public FetchMemory fetchMemory() {
         if (fetchMemory == null) {
             fetchMemory = new FetchMemory(InFlightLimits.budgetBytes() / 4, server.loop());
             fetchMemory.register(node.metrics());
@@ -223,7 +221,8 @@ final class NetworkWiring implements BrokerPart {
         return fetchMemory;
     }
 
-    PeerSettings toBrokers() {
+    @Override
+    public PeerSettings toBrokers() {
         String listener = settings.network().interBrokerListenerName();
         return PeerSettings.defaults("broker-" + node.id())
                 .over(tls.flatMap(endpoints -> endpoints.of(listener)))

@@ -1,39 +1,32 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.BrokerStartException;
-import io.ottla.broker.config.Endpoint;
-import io.ottla.broker.config.ForeignClasses;
-import io.ottla.broker.config.HostNames;
 import io.ottla.broker.config.Listener;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.Security;
-import io.ottla.broker.console.ConsoleEndpoint;
-import io.ottla.broker.console.OwnFacts;
-import io.ottla.broker.console.access.OwnAuthorizer;
-import io.ottla.broker.console.history.Recorder;
-import io.ottla.broker.console.schema.OwnRegistry;
-import io.ottla.broker.control.membership.Membership;
+import io.ottla.broker.control.health.BudgetMetrics;
+import io.ottla.broker.control.health.ClusterEvents;
+import io.ottla.broker.control.health.ClusterHealth;
+import io.ottla.broker.control.health.InSyncNews;
 import io.ottla.broker.meter.MetricsRegistry;
-import io.ottla.broker.metrics.health.BudgetMetrics;
-import io.ottla.broker.metrics.health.ClusterEvents;
-import io.ottla.broker.metrics.health.ClusterHealth;
-import io.ottla.broker.metrics.health.FirstCatchUp;
-import io.ottla.broker.metrics.health.InSyncNews;
-import io.ottla.broker.metrics.health.Readiness;
-import io.ottla.broker.metrics.prometheus.MetricsEndpoint;
-import io.ottla.broker.metrics.scrape.ScrapedValues;
 import io.ottla.broker.net.dispatch.quota.MutationQuotas;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsSettings;
-import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.node.machine.RealMachine;
-import io.ottla.broker.node.machine.Threads;
+import io.ottla.broker.part.BrokerPart;
+import io.ottla.broker.part.Feature;
+import io.ottla.broker.part.FeatureParts;
+import io.ottla.broker.part.Hooks;
+import io.ottla.broker.part.Node;
+import io.ottla.broker.part.OpenNode;
+import io.ottla.broker.part.StartProgress;
+import io.ottla.broker.part.StartedParts;
+import io.ottla.broker.part.machine.Machine;
+import io.ottla.broker.part.machine.Threads;
 import io.ottla.broker.refusal.Refusals;
-import io.ottla.broker.status.lag.OwnQueues;
 import io.ottla.controller.Controller;
 import io.ottla.controller.ControllerEnvironment;
 import io.ottla.controller.ControllerSettings;
-import io.ottla.controller.access.AccessKeys;
 import io.ottla.controller.decide.Ids;
 import io.ottla.controller.driver.ControllerStart;
 import io.ottla.controller.image.TopicsImage;
@@ -41,16 +34,13 @@ import io.ottla.controller.raft.OtherHistoryException;
 import io.ottla.controller.raft.ReplicaKey;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.dirs.DataFolderException;
-import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskWithSpare;
 import io.ottla.storage.log.StorageFailure;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -66,33 +56,25 @@ public final class NodeStart {
 
     private final Node node;
     private final NodeConfig settings;
+    private final List<Feature> features;
 
     /** The topics that this node knew when it last stopped. */
     private TopicsImage beforeStop = TopicsImage.EMPTY;
 
-    /** Empty if the metrics endpoint is off. */
-    private Optional<Readiness> readiness = Optional.empty();
-
-    /** Empty if the metrics endpoint is off. */
-    private Optional<ScrapedValues> scraped = Optional.empty();
-
-    private Optional<MetricsEndpoint> metricsPage = Optional.empty();
-
-    /** Empty if the node has no MBeans. */
-    private Optional<JmxWiring> jmx = Optional.empty();
+    private FeatureParts parts = new FeatureParts(List.of());
 
     /** Empty until the data folders are open, and if the node is no broker. */
     private Optional<BrokerRole> broker = Optional.empty();
 
-    private Optional<PortSecurity> consoleSecurity = Optional.empty();
-
     /** Empty if the node uses no TLS. */
     private Optional<StoredTls> storedTls = Optional.empty();
 
-    /** Empty if the settings name no plug-in. */
-    private Optional<PluginWiring> plugins = Optional.empty();
-
     NodeStart(NodeConfig settings, Machine machine, Consumer<Throwable> onFatal) {
+        this(settings, machine, onFatal, Features.all());
+    }
+
+    NodeStart(NodeConfig settings, Machine machine, Consumer<Throwable> onFatal, List<Feature> features) {
+        this.features = features;
         MetricsRegistry metrics = new MetricsRegistry();
         StateBudget budget = BudgetMetrics.publishedBudget(settings.stateBytesMax(), metrics);
         this.node = new Node(
@@ -104,7 +86,8 @@ public final class NodeStart {
                 new StartProgress(machine.threads()),
                 new MutationQuotas(settings.configs(), budget),
                 budget,
-                new Refusals(metrics, machine::steadyMs));
+                new Refusals(metrics, machine::steadyMs),
+                new Hooks());
         this.settings = settings;
     }
 
@@ -133,9 +116,7 @@ public final class NodeStart {
     /** Returns when the node serves clients. A failed start stops all that it has started. */
     RunningBroker start() {
         try {
-            if (Boolean.getBoolean(JmxWiring.PROPERTY)) {
-                jmx = JmxWiring.open(node);
-            }
+
             return run();
         } catch (DataFolderException | StorageFailure | IOException | TimeoutException e) {
             node.parts().stopAll();
@@ -155,18 +136,22 @@ public final class NodeStart {
         return broker;
     }
 
+    FeatureParts parts() {
+        return parts;
+    }
+
     private RunningBroker run() throws DataFolderException, IOException, TimeoutException, InterruptedException {
-        Optional<Endpoint> metricsEndpoint = openMetrics();
-        plugins = openPlugins();
+        parts = FeatureParts.of(features, node);
         Optional<TlsEndpoints> tls = openTls();
-        Optional<ConsoleEndpoint> console = openConsole(tls);
-        Optional<RegistryListener> registry = openRegistry(tls);
         // The ports are bound before anything is written. If a port is taken, the start changes nothing.
+        for (BrokerPart part : parts.all()) {
+            part.bind(tls);
+        }
         // The broker reaches the active controller over the quorum's I/O loop. So this loop starts before the broker,
         // and ends after it.
         Optional<QuorumEndpoint> quorum = openQuorumEndpoint(tls);
         Optional<NetworkWiring> network =
-                settings.node().isBroker() ? Optional.of(new NetworkWiring(node, tls, plugins)) : Optional.empty();
+                settings.node().isBroker() ? Optional.of(new NetworkWiring(node, tls)) : Optional.empty();
         LogDirs dirs = DataFolderOpening.open(node);
         // The folders are locked now. Before, they might have belonged to another broker with the same settings.
         if (settings.storage().deleteOnClose()) {
@@ -175,10 +160,7 @@ public final class NodeStart {
                             "The temporary folder",
                             () -> TemporaryFolders.delete(settings.storage().logDirs()));
         }
-        broker = network.map(bound -> new BrokerRole(node, bound, dirs));
-        if (broker.isEmpty()) {
-            node.parts().add("The log directories", dirs::close);
-        }
+        OpenNode opened = openParts(network, quorum, dirs);
         DiskWithSpare metadataDisk =
                 new DiskWithSpare(node.disk(), dirs.metadataDir().path());
         Controller controller = openController(dirs, metadataDisk, quorum);
@@ -194,161 +176,23 @@ public final class NodeStart {
             node.progress().complete();
         }
         metadataDisk.beginFilling();
-        Optional<String> registryUrl = serveRegistry(registry);
-        if (scraped.isPresent()) {
-            serve(scraped.get(), dirs.metadataDir());
-        }
-        Optional<Endpoint> consoleEndpoint = Optional.empty();
-        // A lambda here would load the console's classes at each start.
-        if (console.isPresent() && broker.isPresent()) {
-            serve(console.get(), broker.get(), controller, registry);
-            consoleEndpoint = Optional.of(addressOf(console.get(), tls));
-        }
-        if (readiness.isPresent()) {
-            tellOfReadiness(readiness.get(), controller);
-        }
+        parts.all().forEach(part -> part.serve(opened, controller));
+        parts.all().forEach(BrokerPart::ready);
         return new RunningBroker(
                 network.map(NetworkWiring::endpoints).orElse(List.of()),
                 node.metrics(),
-                metricsEndpoint,
-                consoleEndpoint,
-                registryUrl,
+                parts.all().stream().flatMap(part -> part.webPort().stream()).toList(),
                 node.parts());
     }
 
-    /**
-     * Opens the metrics endpoint before all other parts. The parts are closed in reverse order, so it is also the last
-     * to close. Metrics are most useful during a long recovery or a slow stop.
-     */
-    private Optional<Endpoint> openMetrics() throws IOException {
-        if (settings.metricsListener().isEmpty()) {
-            return Optional.empty();
-        }
-        Endpoint wanted = settings.metricsListener().get();
-        Readiness asked = new Readiness(node.progress()::step);
-        readiness = Optional.of(asked);
-        MetricsEndpoint opened = MetricsEndpoint.open(
-                wanted.host(), wanted.port(), node.metrics(), settings.metricsGuard(), asked::lacking);
-        node.parts().add("The metrics endpoint", opened::close);
-        opened.noteRefusalsIn(node.refusals());
-        ScrapedValues values = new ScrapedValues(settings.metricsSeriesMax(), node.clockMs());
-        node.parts().add("The reading of metrics", values::close);
-        opened.serveAlso(values::samples);
-        scraped = Optional.of(values);
-        metricsPage = Optional.of(opened);
-        Endpoint reachable = new Endpoint(wanted.host().isEmpty() ? "localhost" : wanted.host(), opened.port());
-        LOG.info("Metrics are at http://{}{}", reachable, MetricsEndpoint.PATH);
-        return Optional.of(reachable);
-    }
-
-    private void serve(ScrapedValues values, LogDir metadataDir) {
-        if (broker.isEmpty() || !settings.storage().logDirs().contains(metadataDir.path())) {
-            values.add(metadataDir);
-        }
-        if (broker.isPresent()) {
-            values.add(broker.get().partitions());
-            values.add(broker.get().groupLags());
-            broker.get().network().accounting().ifPresent(accounting -> accounting.addTo(values));
-            values.add(new OwnQueues(broker.get().shares()::partitions));
-            if (broker.get().tier().tiering().isPresent()) {
-                values.add(
-                        broker.get().tier().tiering().get(),
-                        broker.get().tierReads().reads().orElseThrow());
-            }
-            metricsPage.orElseThrow().serveFirst(broker.get().telemetry()::page);
-        }
-    }
-
-    /** The metrics endpoint tells if the node is ready, from now until the node begins to stop. All ports serve by now. */
-    private void tellOfReadiness(Readiness asked, Controller controller) {
-        FirstCatchUp catchUp = new FirstCatchUp(
-                node.id(),
-                () -> controller.image().topics(),
-                () -> controller.quorum().isCatchingUp());
-        metricsPage.orElseThrow().awaitReplicas(catchUp::lacking);
-        if (broker.isPresent()) {
-            Membership member = broker.get().membership();
-            asked.serves(
-                    member::isFenced,
-                    () -> node.clockMs().getAsLong() - member.heardMs(),
-                    settings.controller().brokerSessionTimeoutMs());
-            asked.unless(broker.get().stalls()::outage);
-        } else {
-            asked.votes(() -> controller.quorum().leaderId().isPresent());
-        }
-        node.parts().add("The readiness", asked::stops);
-    }
-
-    private Optional<ConsoleEndpoint> openConsole(Optional<TlsEndpoints> tls) throws IOException {
-        if (settings.consoleListener().isEmpty()) {
-            return Optional.empty();
-        }
-        Endpoint wanted = settings.consoleListener().get();
-        PortSecurity security = PortSecurity.ofConsole(node, tls);
-        consoleSecurity = Optional.of(security);
-        ConsoleEndpoint opened = ConsoleEndpoint.open(
-                new InetSocketAddress(wanted.host(), wanted.port()),
-                HostNames.of(settings, wanted),
-                node.clockMs(),
-                security.tls(),
-                security::hasLogins);
-        node.parts().add("The console", opened::close);
-        opened.noteRefusalsIn(node.refusals());
-        return Optional.of(opened);
-    }
-
-    private Optional<RegistryListener> openRegistry(Optional<TlsEndpoints> tls) throws IOException {
-        return settings.schemasListener().isPresent() ? Optional.of(new RegistryListener(node, tls)) : Optional.empty();
-    }
-
-    /** Comes before the node is ready. It does not wait for the topic of schemas, which may have no leader. */
-    private Optional<String> serveRegistry(Optional<RegistryListener> registry) {
-        return registry.isPresent() ? Optional.of(registry.get().serve(broker.orElseThrow())) : Optional.empty();
-    }
-
-    private void serve(
-            ConsoleEndpoint console, BrokerRole broker, Controller controller, Optional<RegistryListener> registry) {
-        Optional<OwnRegistry> schemas =
-                registry.isPresent() ? Optional.of(registry.get().forConsole(broker)) : Optional.empty();
-        Recorder history = Recorder.start(broker.historySource(), node.clockMs());
-        node.parts().add("The history of the console", history::close);
-        console.serve(
-                node.id(),
-                broker.network().ownAddress(settings.consoleSource().name()),
-                consoleSecurity
-                        .orElseThrow()
-                        .logins(broker.network())
-                        .map(logins -> new ConsoleEndpoint.Logins(
-                                logins,
-                                () -> controller.image().security(),
-                                settings.consoleSignOn(),
-                                settings.consoleSource().tokenRules())),
-                new OwnFacts(
-                        node.metrics(),
-                        broker.findings(),
-                        new OwnQueues(broker.shares()::partitions),
-                        schemas,
-                        broker.mirrorLags(),
-                        new OwnAuthorizer(
-                                broker.network().authorizer(),
-                                settings.consoleSource().name(),
-                                AccessKeys.standardPolicy(settings.configs().given()),
-                                settings.consoleSource().security() instanceof Security.Sasl sasl
-                                        ? sasl.logins().plainUsers().keySet()
-                                        : Set.of()),
-                        broker::declarations,
-                        history),
-                settings.consoleWrites(),
-                node.budget()::heldBytes);
-    }
-
-    private Endpoint addressOf(ConsoleEndpoint console, Optional<TlsEndpoints> tls) {
-        Listener source = settings.consoleSource();
-        return WebAddress.of(
-                settings.consoleListener().orElseThrow(),
-                console.address(),
-                source,
-                tls.isPresent() ? tls.get().of(source.name()) : Optional.empty());
+    private OpenNode openParts(Optional<NetworkWiring> network, Optional<QuorumEndpoint> quorum, LogDirs dirs) {
+        broker = network.map(bound -> new BrokerRole(node, bound, dirs, parts.all()));
+        broker.ifPresentOrElse(
+                role -> parts.all().forEach(part -> part.open(role)),
+                () -> node.parts().add("The log directories", dirs::close));
+        var opened = new OpenNode(dirs, broker.map(role -> role), quorum.map(QuorumEndpoint::server), parts);
+        parts.all().forEach(part -> part.watch(opened));
+        return opened;
     }
 
     /** Lets TLS follow the cluster's configuration, and waits for an authorizer that is a plug-in. */
@@ -356,15 +200,7 @@ public final class NodeStart {
         if (storedTls.isPresent()) {
             controller.addListener(storedTls.get());
         }
-        if (plugins.isPresent()) {
-            plugins.get().awaitAuthorizer();
-        }
-    }
-
-    private Optional<PluginWiring> openPlugins() {
-        return ForeignClasses.keys(settings.configs().given()).isEmpty()
-                ? Optional.empty()
-                : Optional.of(new PluginWiring(node));
+        node.hooks().gatekeeper().awaitAuthorizer();
     }
 
     /** Reads the keys and certificates of all listeners with TLS. */
@@ -386,17 +222,14 @@ public final class NodeStart {
             return Optional.empty();
         }
         node.parts().add("The logins at other nodes", settings.network().ownLogins()::stop);
-        QuorumEndpoint opened = new QuorumEndpoint(
-                node, tls, plugins, jmx.isPresent() ? Optional.of(jmx.get().raftChannel()) : Optional.empty());
+        QuorumEndpoint opened = new QuorumEndpoint(node, tls);
         node.parts().add("The controller listener", opened::close);
         return Optional.of(opened);
     }
 
     private Controller openController(LogDirs dirs, Disk disk, Optional<QuorumEndpoint> quorum)
             throws IOException, InterruptedException {
-        if (jmx.isPresent()) {
-            jmx.get().watch(quorum, broker, dirs);
-        }
+
         Threads.Worker snapshots = node.threads().startWorker("metadata-snapshots");
         node.parts().add("The writer of metadata snapshots", snapshots.end()::run);
         ControllerSettings controller = ControllerSetup.settings(
@@ -450,7 +283,7 @@ public final class NodeStart {
         }
     }
 
-    /** Adds the controller's health to the metrics, attaches the plug-ins, and closes it when the node stops. */
+    /** Adds the controller's health to the metrics, attaches the parts, and closes the controller when the node stops. */
     private Controller asPartOfNode(ControllerSettings own, Controller opened) {
         if (settings.node().isController()) {
             opened.addListener(new ClusterHealth(opened, node.id(), node.metrics()));
@@ -459,16 +292,10 @@ public final class NodeStart {
             opened.addListener(new InSyncNews(opened, node.id()));
         }
         node.parts().add("The controller", opened::close);
-        if (jmx.isPresent()) {
-            jmx.get().follow(opened);
+        Controller attached = opened;
+        for (BrokerPart part : parts.all()) {
+            attached = part.attach(attached, own);
         }
-        if (plugins.isEmpty()) {
-            return opened;
-        }
-        return plugins.get()
-                .attach(
-                        opened,
-                        own,
-                        broker.map(role -> role.network().endpointsToRegister()).orElse(List.of()));
+        return attached;
     }
 }

@@ -20,11 +20,12 @@ import io.ottla.broker.net.dispatch.ApiHandler;
 import io.ottla.broker.net.dispatch.RequestQuota;
 import io.ottla.broker.net.dispatch.quota.MutationQuotas;
 import io.ottla.broker.net.tls.TlsEndpoints;
-import io.ottla.broker.node.machine.Server;
+import io.ottla.broker.part.Gatekeeper;
+import io.ottla.broker.part.Node;
+import io.ottla.broker.part.machine.Server;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.PeerLoop;
-import io.ottla.broker.peer.PeerProbe;
 import io.ottla.broker.peer.PeerSettings;
 import io.ottla.broker.peer.PortWatches;
 import io.ottla.broker.security.sasl.ClientLogin;
@@ -78,7 +79,7 @@ final class QuorumEndpoint implements AutoCloseable {
 
     private final NodeConfig settings;
     private final MutationQuotas mutations;
-    private final Optional<PluginWiring> plugins;
+    private final Gatekeeper gatekeeper;
     private final List<ListenAddress> wanted;
     private final Server server;
     private final PeerLoop loop;
@@ -112,24 +113,19 @@ final class QuorumEndpoint implements AutoCloseable {
      */
     private volatile SecurityImage users = SecurityImage.EMPTY;
 
-    /**
-     * Binds the controller listener, without accepting connections yet.
-     *
-     * @param ofRaft counts the requests that this node sends as a member of the quorum
-     */
-    QuorumEndpoint(Node node, Optional<TlsEndpoints> tls, Optional<PluginWiring> plugins, Optional<PeerProbe> ofRaft)
-            throws IOException {
+    /** Binds the controller listener, without accepting connections yet. */
+    QuorumEndpoint(Node node, Optional<TlsEndpoints> tls) throws IOException {
         this.settings = node.settings();
         this.mutations = node.mutations();
         this.budget = node.budget();
-        this.plugins = plugins;
+        this.gatekeeper = node.hooks().gatekeeper();
         this.process = node.random().nextLong();
         this.onFailure = node::fail;
         Metrics metrics = new ControllerMetrics(node.metrics());
         this.wanted = settings.network().controllersToBind(tls, () -> users, metrics);
         this.server = node.machine()
                 .bind(
-                        plugins.isPresent() ? plugins.get().withLogins(wanted) : wanted,
+                        gatekeeper.withLogins(wanted),
                         withOwnLimits(settings.network().server()),
                         Optional.empty(),
                         metrics);
@@ -141,7 +137,7 @@ final class QuorumEndpoint implements AutoCloseable {
                 .over(tls.flatMap(endpoints -> endpoints.of(listener)))
                 .withLogin(settings.network().ownLogins().atControllers());
         this.newPeers = () -> loop.connections(peerSettings, node.random());
-        this.peers = loop.connections(peerSettings.countedBy(ofRaft), node.random());
+        this.peers = loop.connections(peerSettings.countedBy(node.hooks().raftProbe()), node.random());
         this.ports = PortWatchSettings.of(settings).isEnabled() ? Optional.of(new PortWatches(loop)) : Optional.empty();
     }
 
@@ -235,14 +231,14 @@ final class QuorumEndpoint implements AutoCloseable {
         server.serve(
                 ControllerHandlers.table(settings, opened, inbound, mutations, process)
                         .chargedBy(new ResponseCosts(opened::image, budget)),
-                Authorizers.of(settings, opened, plugins),
+                Authorizers.of(settings, opened, gatekeeper),
                 RequestQuota.NONE);
         server.accept();
         checkForOriginal();
         int heartbeatMs = settings.controller().brokerSessionTimeoutMs() / 2;
         link = new ControllerLink(
                 loop, newPeers, opened, settings.node().nodeId(), connections::addressOf, heartbeatMs);
-        if (plugins.isPresent()) {
+        if (gatekeeper.mayBlock()) {
             link.separateClients();
         }
     }

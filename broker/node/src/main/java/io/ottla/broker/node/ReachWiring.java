@@ -6,6 +6,8 @@ import io.ottla.broker.control.reach.ReachWatch;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.part.BrokerPart;
+import io.ottla.broker.part.Node;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.controller.image.BrokerRegistration;
 import java.util.ArrayList;

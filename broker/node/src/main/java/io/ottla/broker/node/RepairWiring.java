@@ -5,6 +5,8 @@ import io.ottla.broker.data.follow.RangeReads;
 import io.ottla.broker.data.follow.lane.LeaderCalls;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.repair.Repairs;
+import io.ottla.broker.part.BrokerPart;
+import io.ottla.broker.part.Node;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.controller.configdef.ConfigValues;
 import java.util.Optional;

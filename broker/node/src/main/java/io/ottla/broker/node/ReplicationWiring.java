@@ -1,6 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.api.sign.Sign;
+import io.ottla.broker.control.health.BrokerHealth;
 import io.ottla.broker.control.link.InSyncCommands;
 import io.ottla.broker.control.reach.Answers;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
@@ -15,7 +16,10 @@ import io.ottla.broker.data.follow.lane.LeaderCalls;
 import io.ottla.broker.data.follow.lane.RefusedResponses;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.metrics.health.BrokerHealth;
+import io.ottla.broker.part.BrokerPart;
+import io.ottla.broker.part.ControllerAccess;
+import io.ottla.broker.part.Node;
+import io.ottla.broker.part.Replication;
 import io.ottla.broker.peer.CallsUntilFenced;
 import io.ottla.broker.peer.FetchMemory;
 import io.ottla.broker.peer.PeerSettings;
@@ -27,7 +31,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** The connections to other brokers, the copying from them, and the changes and metrics of in-sync replicas. */
-final class ReplicationWiring implements BrokerPart {
+final class ReplicationWiring implements BrokerPart, Replication {
     private static final String FETCHERS = "num.replica.fetchers";
 
     private final Node node;
@@ -59,8 +63,8 @@ final class ReplicationWiring implements BrokerPart {
                 node.settings().broker().requestTimeoutMs());
     }
 
-    /** New connections to other brokers, which the caller closes. Called before {@link #follow}. */
-    CallsUntilFenced callsUntilFenced() {
+    @Override
+    public CallsUntilFenced callsUntilFenced() {
         calls.add(new CallsUntilFenced(network.connections(network.toBrokers()), this::isFenced));
         return calls.getLast();
     }
@@ -75,8 +79,8 @@ final class ReplicationWiring implements BrokerPart {
         return broker == null || broker.fenced();
     }
 
-    /** Empty if no other node can join this one. */
-    Optional<OtherBrokers> others() {
+    @Override
+    public Optional<OtherBrokers> others() {
         return others;
     }
 
@@ -98,8 +102,8 @@ final class ReplicationWiring implements BrokerPart {
                 .toList();
     }
 
-    /** Lets followers skip the records in tiered storage. Called before {@link #beforeJoin}. */
-    void skip(RemoteRecords records) {
+    @Override
+    public void skip(RemoteRecords records) {
         remote = Optional.of(records);
     }
 

@@ -2,6 +2,8 @@ package io.ottla.broker.node;
 
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.part.StartedParts;
+import io.ottla.broker.part.WebPort;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -10,24 +12,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class RunningBroker implements AutoCloseable {
     private final List<Endpoint> endpoints;
     private final Metrics metrics;
-    private final Optional<Endpoint> metricsEndpoint;
-    private final Optional<Endpoint> consoleEndpoint;
-    private final Optional<String> schemaRegistryUrl;
+    private final List<WebPort> webPorts;
     private final StartedParts parts;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    public RunningBroker(
-            List<Endpoint> endpoints,
-            Metrics metrics,
-            Optional<Endpoint> metricsEndpoint,
-            Optional<Endpoint> consoleEndpoint,
-            Optional<String> schemaRegistryUrl,
-            StartedParts parts) {
+    RunningBroker(List<Endpoint> endpoints, Metrics metrics, List<WebPort> webPorts, StartedParts parts) {
         this.endpoints = List.copyOf(endpoints);
         this.metrics = metrics;
-        this.metricsEndpoint = metricsEndpoint;
-        this.consoleEndpoint = consoleEndpoint;
-        this.schemaRegistryUrl = schemaRegistryUrl;
+        this.webPorts = webPorts;
         this.parts = parts;
     }
 
@@ -40,15 +32,19 @@ public final class RunningBroker implements AutoCloseable {
     }
 
     public Optional<Endpoint> metricsEndpoint() {
-        return metricsEndpoint;
+        return webPort("ottla.metrics.listener").map(WebPort::address);
     }
 
     public Optional<Endpoint> consoleEndpoint() {
-        return consoleEndpoint;
+        return webPort("ottla.console.listener").map(WebPort::address);
     }
 
     public Optional<String> schemaRegistryUrl() {
-        return schemaRegistryUrl;
+        return webPort("ottla.schemas.listener").map(WebPort::url);
+    }
+
+    private Optional<WebPort> webPort(String key) {
+        return webPorts.stream().filter(port -> port.key().equals(key)).findFirst();
     }
 
     /** Like {@link #close}, but gives clients time to find the brokers that have taken over. */

@@ -6,6 +6,8 @@ import io.ottla.broker.api.sharegroup.ShareGroupHandlers;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.net.dispatch.ApiHandler;
 import io.ottla.broker.net.dispatch.LazyHandler;
+import io.ottla.broker.part.BrokerPart;
+import io.ottla.broker.part.ControllerAccess;
 import io.ottla.wire.api.ApiKey;
 import java.util.List;
 

@@ -7,6 +7,9 @@ import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.net.dispatch.ApiHandler;
 import io.ottla.broker.net.dispatch.quota.ClientQuotas;
 import io.ottla.broker.net.dispatch.quota.QuotaWindow;
+import io.ottla.broker.part.BrokerPart;
+import io.ottla.broker.part.ControllerAccess;
+import io.ottla.broker.part.Node;
 import io.ottla.broker.shard.Shards;
 import java.util.List;
 import java.util.Optional;
@@ -17,16 +20,16 @@ final class TrafficWiring implements BrokerPart {
     private final PartitionService service;
     private final TransactionGuards guards;
     private final ClientQuotas quotas;
-    private final ProduceHooks hooks;
+
     private final Optional<ZoneWiring> zones;
 
-    TrafficWiring(Node node, Shards shards, PartitionService service, TransactionGuards guards, SchemaWiring registry) {
+    TrafficWiring(Node node, Shards shards, PartitionService service, TransactionGuards guards) {
         this.node = node;
         this.service = service;
         this.guards = guards;
         this.quotas = new ClientQuotas(
                 shards.all(), QuotaWindow.of(node.settings().configs().values()), node.budget());
-        this.hooks = registry.extend(ProduceHooks.builtIn(service.partitions(), service.views()));
+
         // The settings have dropped any selector but the rack-aware one.
         boolean hasSelector = !node.settings()
                 .configs()
@@ -37,9 +40,6 @@ final class TrafficWiring implements BrokerPart {
                 ? Optional.of(new ZoneWiring(node, service.partitions(), hasSelector))
                 : Optional.empty();
         service.register(node.metrics());
-        if (node.settings().metricsListener().isPresent()) {
-            service.partitions().countTraffic();
-        }
     }
 
     ClientQuotas quotas() {
@@ -61,6 +61,7 @@ final class TrafficWiring implements BrokerPart {
 
     @Override
     public List<ApiHandler<?, ?>> handlers(ControllerAccess cluster) {
+        ProduceHooks hooks = node.hooks().addedTo(ProduceHooks.builtIn(service.partitions(), service.views()));
         return new DataHandlers(service, guards, quotas, hooks).create(node.settings(), node.random(), node.budget());
     }
 }

@@ -4,6 +4,9 @@ import io.ottla.broker.api.sign.CrossingReadsSign;
 import io.ottla.broker.api.sign.Sign;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.zone.Zones;
+import io.ottla.broker.part.BrokerPart;
+import io.ottla.broker.part.ControllerAccess;
+import io.ottla.broker.part.Node;
 import java.util.List;
 
 /** The racks of clients, and the traffic between zones. Only a broker with a rack or a replica selector has this part. */

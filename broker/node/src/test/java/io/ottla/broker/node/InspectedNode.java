@@ -4,11 +4,13 @@ import io.ottla.broker.api.sign.Sign;
 import io.ottla.broker.api.sign.Viewer;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.data.logs.PartitionService;
-import io.ottla.broker.node.machine.Machine;
+import io.ottla.broker.part.machine.Machine;
 import io.ottla.broker.schemas.SchemaService;
+import io.ottla.broker.schemas.wiring.SchemaPart;
 import io.ottla.broker.status.ClusterState;
 import io.ottla.broker.status.Durability;
 import io.ottla.broker.status.rule.Status;
+import io.ottla.broker.tier.wiring.TierPart;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,8 +32,9 @@ public final class InspectedNode {
     }
 
     public long remoteCacheBytes() {
-        return start.broker()
-                .flatMap(broker -> broker.tierReads().reads())
+        return start.parts()
+                .find(TierPart.class)
+                .map(TierPart::reads)
                 .map(reads -> reads.counts().cacheBytes())
                 .orElse(0L);
     }
@@ -39,7 +42,7 @@ public final class InspectedNode {
     /** The broker's findings about itself, each with its cause, for a viewer with these rights. */
     public List<String> conditions(Set<String> topics, boolean seesCluster) {
         List<Sign> signs = Sign.shown(
-                start.broker().orElseThrow().findings().signs().get(),
+                start.broker().orElseThrow().faults().signs(),
                 new Viewer(seesCluster, topics::contains, topics::contains, group -> true));
         // A sign may be about another broker.
         List<ClusterState.Broker> brokers = IntStream.rangeClosed(0, BROKER_ID_MAX)
@@ -60,7 +63,7 @@ public final class InspectedNode {
 
     /** Makes the schema registry at the first call. Called after the start. */
     public SchemaService schemas() {
-        return start.broker().orElseThrow().schemas().service();
+        return start.parts().find(SchemaPart.class).orElseThrow().service();
     }
 
     /** Empty until the data folders are open. */

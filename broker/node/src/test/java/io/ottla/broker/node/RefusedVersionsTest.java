@@ -31,6 +31,7 @@ import io.ottla.broker.net.dispatch.WideRequest;
 import io.ottla.broker.net.dispatch.quota.ClientQuotas;
 import io.ottla.broker.net.dispatch.quota.MutationQuotas;
 import io.ottla.broker.net.dispatch.quota.QuotaWindow;
+import io.ottla.broker.part.Hooks;
 import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.quorum.KnownQuorum;
 import io.ottla.controller.raft.ReplicaKey;
@@ -77,8 +78,9 @@ class RefusedVersionsTest {
                 controller,
                 BrokerCommands.to(controller),
                 Optional.empty(),
-                new MutationQuotas(settings.configs(), StateBudget.unlimited()));
-        handlers.addDiscovery(new NodeAddresses(1, Set.of()), Optional.empty());
+                new MutationQuotas(settings.configs(), StateBudget.unlimited()),
+                new Hooks());
+        handlers.addDiscovery(new NodeAddresses(1, Set.of()));
         ClientQuotas quotas =
                 new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000), StateBudget.unlimited());
         GroupRequests groups = new GroupRequests(null);

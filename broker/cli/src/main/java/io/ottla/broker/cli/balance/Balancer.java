@@ -5,7 +5,7 @@ import io.ottla.broker.control.balance.Cordon;
 import io.ottla.broker.control.balance.Snapshot;
 import io.ottla.broker.control.balance.Throttle;
 import io.ottla.broker.peer.client.ClientClock;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.broker.text.terminal.ProgressBar;
 import io.ottla.controller.balance.BalanceException;
 import io.ottla.controller.balance.Layout;

@@ -4,7 +4,7 @@ import io.ottla.broker.control.balance.ClusterAdmin;
 import io.ottla.broker.control.balance.Snapshot;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.LeaderLoad;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.controller.balance.TrafficLevels;
 import io.ottla.storage.TopicPartition;
 import java.io.IOException;

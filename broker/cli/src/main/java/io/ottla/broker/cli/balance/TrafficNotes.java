@@ -1,6 +1,6 @@
 package io.ottla.broker.cli.balance;
 
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.controller.balance.Layout;
 import io.ottla.controller.balance.LeaderSurplus;
 import io.ottla.controller.balance.Move;

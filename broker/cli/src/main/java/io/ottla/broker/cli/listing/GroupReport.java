@@ -3,7 +3,7 @@ package io.ottla.broker.cli.listing;
 import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.broker.text.terminal.Table;
 import io.ottla.storage.TopicPartition;

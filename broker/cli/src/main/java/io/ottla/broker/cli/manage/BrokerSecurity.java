@@ -7,7 +7,7 @@ import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.provision.plan.AclRisks;
 import io.ottla.broker.security.acl.StandingField;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.controller.access.Standing;
 import io.ottla.controller.configdef.ConfigSource;
 import io.ottla.controller.configdef.OttlaConfigKeys;

@@ -18,7 +18,7 @@ import io.ottla.broker.provision.plan.Alteration;
 import io.ottla.broker.provision.plan.Change;
 import io.ottla.broker.provision.plan.ClusterTopics;
 import io.ottla.broker.provision.plan.Plan;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ErrorCode;

@@ -1,6 +1,6 @@
 package io.ottla.broker.cli.mirror;
 
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.controller.configdef.Fork;
 import io.ottla.storage.TopicPartition;

@@ -3,7 +3,7 @@ package io.ottla.broker.cli.mirror;
 import io.ottla.broker.mirror.report.KeeperReport;
 import io.ottla.broker.mirror.report.MirrorSums;
 import io.ottla.broker.mirror.report.PartitionReport;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -7,7 +7,7 @@ import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;

@@ -9,7 +9,7 @@ import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.mirror.transfer.stock.Gap;
 import io.ottla.broker.mirror.transfer.stock.GapLines;
 import io.ottla.broker.mirror.transfer.stock.Stock;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.broker.text.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;

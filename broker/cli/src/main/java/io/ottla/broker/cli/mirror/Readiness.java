@@ -3,7 +3,7 @@ package io.ottla.broker.cli.mirror;
 import io.ottla.broker.mirror.report.KeeperReport;
 import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.broker.peer.client.LastingException;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.storage.TopicPartition;
 import java.util.HashMap;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.ottla.broker.cli.mirror;
 import io.ottla.broker.mirror.report.MirrorField;
 import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.broker.peer.client.BrokerCalls;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.storage.TopicPartition;
 import java.io.IOException;
 import java.util.HashMap;

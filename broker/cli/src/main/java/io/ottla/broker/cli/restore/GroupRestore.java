@@ -6,7 +6,7 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.LastingException;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.controller.image.ConfigResource;
 import java.io.IOException;
 import java.util.HashSet;

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class AbsentWhenOffTest {
     /** The few classes by which a feature waits for its first use. */
-    private static final List<String> ENTRANCES = List.of(".schemas.SchemaValidator ");
+    private static final List<String> ENTRANCES =
+            List.of("Feature source:", ".schemas.SchemaValidator ", ".wiring.SchemaPart", ".wiring.TelemetryPart");
 
     @TempDir
     Path folder;
@@ -46,7 +47,8 @@ class AbsentWhenOffTest {
                         || line.matches(".*io[.]ottla[.]broker[.](data|metrics|observe)[.]traffic.*")
                         || line.contains("io.ottla.broker.net.ConnectionTraffic")
                         || line.contains("io.ottla.broker.metrics.jmx")
-                        || line.contains("io.ottla.broker.node.JmxWiring")
+                        || line.contains("JmxPart")
+                        || line.contains("MetricsPort")
                         || line.contains("io.ottla.broker.tier")
                         || line.contains("io.ottla.storage.remote")
                         || line.contains("io.ottla.storage.object")

@@ -61,7 +61,7 @@ public final class Requests {
         this.quotas = new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000), StateBudget.unlimited());
         broker.follow((image, delta) -> quotas.onImage(image, image, delta));
         ProduceHooks builtIn = ProduceHooks.builtIn(broker.service.partitions(), broker.service.views());
-        ProduceHooks hooks = validator.map(builtIn::validating).orElse(builtIn);
+        ProduceHooks hooks = new ProduceHooks(builtIn.interceptors(), validator);
         this.produce =
                 new ProduceHandler(broker.service.partitions(), broker.service.views(), guards, quotas, check, hooks);
         this.fetch = new FetchHandler(

@@ -11,7 +11,7 @@ import io.ottla.broker.net.dispatch.HandlerCall;
 import io.ottla.broker.net.dispatch.HandlerTable;
 import io.ottla.broker.net.dispatch.RequestProbe;
 import io.ottla.broker.net.dispatch.RequestQuota;
-import io.ottla.broker.node.machine.Server;
+import io.ottla.broker.part.machine.Server;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.PeerLoop;

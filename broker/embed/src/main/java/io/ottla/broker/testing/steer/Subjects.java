@@ -1,6 +1,7 @@
 package io.ottla.broker.testing.steer;
 
 import io.ottla.broker.schemas.Schemas;
+import io.ottla.broker.schemas.wiring.RegistryPort;
 import io.ottla.broker.testing.call.NotYetException;
 import io.ottla.broker.testing.call.Patience;
 import io.ottla.broker.testing.run.TestedNode;
@@ -20,7 +21,11 @@ record Subjects(Brokers brokers, Patience patience) {
     /** Goes through all nodes, since each answers for known schemas from an image that may be behind. */
     void clear() {
         for (TestedNode node : serving()) {
-            Schemas schemas = node.insides().schemas().orElseThrow();
+            Schemas schemas = node.insides()
+                    .features()
+                    .find(RegistryPort.class)
+                    .orElseThrow()
+                    .service();
             patience.until(() -> await(node, schemas.clear()));
         }
     }
@@ -35,7 +40,8 @@ record Subjects(Brokers brokers, Patience patience) {
 
     private List<TestedNode> serving() {
         return brokers.nodes().stream()
-                .filter(node -> node.insides().schemas().isPresent())
+                .filter(node ->
+                        node.insides().features().find(RegistryPort.class).isPresent())
                 .toList();
     }
 }

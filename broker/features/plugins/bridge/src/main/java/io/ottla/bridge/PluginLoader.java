@@ -1,5 +1,6 @@
 package io.ottla.bridge;
 
+import io.ottla.broker.text.Distribution;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;

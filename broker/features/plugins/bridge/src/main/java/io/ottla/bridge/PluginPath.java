@@ -1,5 +1,6 @@
 package io.ottla.bridge;
 
+import io.ottla.broker.text.Distribution;
 import java.io.File;
 import java.net.URL;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.ottla.broker.node.machine;
 
+import io.ottla.broker.part.machine.Modules;
 import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.object.FolderStore;
 import io.ottla.storage.object.ObjectStore;

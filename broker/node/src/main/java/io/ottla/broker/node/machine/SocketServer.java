@@ -19,6 +19,8 @@ import io.ottla.broker.net.dispatch.Dispatcher;
 import io.ottla.broker.net.dispatch.HandlerTable;
 import io.ottla.broker.net.dispatch.RequestProbe;
 import io.ottla.broker.net.dispatch.RequestQuota;
+import io.ottla.broker.part.machine.Server;
+import io.ottla.broker.part.machine.Threads;
 import io.ottla.broker.peer.PeerLoop;
 import io.ottla.broker.peer.SocketLoop;
 import io.ottla.broker.refusal.Refusals;

@@ -2,8 +2,8 @@ package io.ottla.broker.node.simulation;
 
 import io.ottla.broker.config.StorageSettings;
 import io.ottla.broker.data.logs.RunningDiskThreads;
-import io.ottla.broker.node.machine.Machine;
-import io.ottla.broker.node.machine.Threads;
+import io.ottla.broker.part.machine.Machine;
+import io.ottla.broker.part.machine.Threads;
 import io.ottla.broker.shard.Pool;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.Shards;

@@ -1,6 +1,6 @@
 package io.ottla.broker.node.simulation;
 
-import io.ottla.broker.node.machine.Machine;
+import io.ottla.broker.part.machine.Machine;
 import io.ottla.broker.shard.Shard;
 import io.ottla.controller.Pauses;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import io.ottla.broker.data.cleaner.CleanerWork;
 import io.ottla.broker.data.logs.KeeperThread;
 import io.ottla.broker.data.logs.RunningDiskThreads;
 import io.ottla.broker.data.partition.DiskWork;
-import io.ottla.broker.node.machine.Machine;
+import io.ottla.broker.part.machine.Machine;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executor;

@@ -19,7 +19,7 @@ import io.ottla.broker.net.dispatch.RequestProbe;
 import io.ottla.broker.net.dispatch.RequestQuota;
 import io.ottla.broker.net.dispatch.Responder;
 import io.ottla.broker.net.session.Principal;
-import io.ottla.broker.node.machine.Server;
+import io.ottla.broker.part.machine.Server;
 import io.ottla.broker.peer.PeerLoop;
 import io.ottla.broker.refusal.Refusals;
 import io.ottla.storage.budget.Sender;

@@ -1,6 +1,6 @@
 package io.ottla.broker.cli.backup.job;
 
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

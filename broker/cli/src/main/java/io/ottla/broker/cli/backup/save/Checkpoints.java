@@ -8,7 +8,7 @@ import io.ottla.broker.cli.backup.job.Limits;
 import io.ottla.broker.cli.backup.store.BackupStore;
 import io.ottla.broker.cli.backup.store.DamageException;
 import io.ottla.broker.peer.client.LastingException;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.storage.object.ObjectBody;
 import java.io.IOException;
 import java.util.ArrayList;

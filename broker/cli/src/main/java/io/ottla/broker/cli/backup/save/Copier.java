@@ -10,7 +10,7 @@ import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.peer.client.WaitingRecords;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;

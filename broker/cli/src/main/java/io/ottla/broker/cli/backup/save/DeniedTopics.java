@@ -5,7 +5,7 @@ import io.ottla.broker.cli.backup.job.Job;
 import io.ottla.broker.mirror.transfer.stock.Gap;
 import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Topics;
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;

@@ -17,7 +17,7 @@ import io.ottla.broker.cli.backup.store.PackWriter;
 import io.ottla.broker.cli.backup.upkeep.Repacking;
 import io.ottla.broker.mirror.transfer.stock.Gap;
 import io.ottla.broker.peer.client.LastingException;
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import io.ottla.registry.topic.SchemaTopic;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;

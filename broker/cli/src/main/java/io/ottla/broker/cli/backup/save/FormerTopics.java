@@ -8,7 +8,7 @@ import io.ottla.broker.cli.backup.store.DamageException;
 import io.ottla.broker.mirror.transfer.LiveTopic;
 import io.ottla.broker.mirror.transfer.stock.Gap;
 import io.ottla.broker.peer.client.BrokerCalls;
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;

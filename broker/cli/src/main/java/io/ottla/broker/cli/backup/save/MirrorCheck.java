@@ -5,7 +5,7 @@ import io.ottla.broker.mirror.transfer.stock.Gap;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Topics;
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import io.ottla.storage.TopicPartition;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.ottla.broker.cli.backup.save;
 
-import io.ottla.broker.status.Names;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Names;
+import io.ottla.broker.text.Words;
 import io.ottla.storage.TopicPartition;
 import java.util.EnumMap;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.ottla.broker.cli.backup.format.Pack;
 import io.ottla.broker.cli.backup.format.RunId;
 import io.ottla.broker.cli.backup.format.SavedLog;
 import io.ottla.broker.cli.backup.format.SavedTopic;
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import io.ottla.storage.object.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.ottla.broker.cli.backup.upkeep;
 
 import io.ottla.broker.cli.backup.store.BackupStore;
 import io.ottla.broker.peer.client.Patience;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.storage.disk.RefusalReason;
 import java.io.IOException;
 import java.util.ArrayList;

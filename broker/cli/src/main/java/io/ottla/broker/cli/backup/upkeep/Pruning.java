@@ -5,7 +5,7 @@ import io.ottla.broker.cli.backup.format.Outline;
 import io.ottla.broker.cli.backup.format.RunId;
 import io.ottla.broker.cli.backup.job.Shown;
 import io.ottla.broker.cli.backup.store.BackupStore;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.storage.object.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;

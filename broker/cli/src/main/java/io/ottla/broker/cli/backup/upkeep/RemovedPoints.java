@@ -6,7 +6,7 @@ import io.ottla.broker.cli.backup.format.RunId;
 import io.ottla.broker.cli.backup.store.BackupStore;
 import io.ottla.broker.cli.backup.store.DamageException;
 import io.ottla.broker.peer.client.LastingException;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.broker.text.json.JsonObject;
 import java.io.IOException;
 import java.util.List;

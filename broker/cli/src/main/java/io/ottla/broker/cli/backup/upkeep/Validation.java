@@ -11,7 +11,7 @@ import io.ottla.broker.cli.backup.store.BackupStore;
 import io.ottla.broker.cli.backup.store.DamageException;
 import io.ottla.broker.cli.backup.store.ListedPacks;
 import io.ottla.broker.cli.backup.store.PackContent;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.broker.text.json.JsonObject;
 import java.io.IOException;
 import java.util.HashMap;

@@ -9,7 +9,7 @@ import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.provision.plan.AclWords;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.AclBook;
 import io.ottla.controller.access.Hosts;

@@ -11,7 +11,7 @@ import io.ottla.broker.mirror.transfer.LiveTopic;
 import io.ottla.broker.mirror.transfer.stock.Gap;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Topics;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.registry.topic.SchemaTopic;
 import java.io.IOException;

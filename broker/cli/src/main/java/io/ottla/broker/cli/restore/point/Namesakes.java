@@ -6,7 +6,7 @@ import io.ottla.broker.cli.backup.job.Shown;
 import io.ottla.broker.cli.backup.store.BackupStore;
 import io.ottla.broker.cli.backup.store.DamageException;
 import io.ottla.broker.peer.client.LastingException;
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;

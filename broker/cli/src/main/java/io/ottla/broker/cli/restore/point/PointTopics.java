@@ -14,7 +14,7 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Topics;
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import io.ottla.controller.configdef.TopicKeyTable.Way;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.decide.Ids;

@@ -10,7 +10,7 @@ import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Topics;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;

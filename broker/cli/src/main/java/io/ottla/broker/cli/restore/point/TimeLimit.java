@@ -6,8 +6,8 @@ import io.ottla.broker.cli.backup.format.RunId;
 import io.ottla.broker.cli.backup.job.Job;
 import io.ottla.broker.cli.backup.job.Shown;
 import io.ottla.broker.peer.client.LastingException;
-import io.ottla.broker.status.Names;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Names;
+import io.ottla.broker.text.Words;
 import java.util.List;
 import java.util.Optional;
 

@@ -6,7 +6,7 @@ import io.ottla.broker.cli.restore.Source;
 import io.ottla.broker.mirror.transfer.TargetWriter;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Topics;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import java.util.List;
 import java.util.Map;
 

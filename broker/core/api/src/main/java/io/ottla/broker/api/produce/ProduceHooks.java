@@ -10,7 +10,6 @@ import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The additions to Kafka's Produce.
@@ -35,15 +34,6 @@ public record ProduceHooks(List<ProduceInterceptor> interceptors, Optional<Recor
             return isRestore;
         };
         return new ProduceHooks(List.of(zones, restores), Optional.empty());
-    }
-
-    public ProduceHooks intercepting(ProduceInterceptor last) {
-        return new ProduceHooks(
-                Stream.concat(interceptors.stream(), Stream.of(last)).toList(), validator);
-    }
-
-    public ProduceHooks validating(RecordValidator only) {
-        return new ProduceHooks(interceptors, Optional.of(only));
     }
 
     /** Returns true if an interceptor has taken the request. */

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.ottla.broker.api.topic.ListPartitionReassignmentsHandler;
+import io.ottla.broker.control.health.BrokerHealth;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.meter.MetricsRegistry;
-import io.ottla.broker.metrics.health.BrokerHealth;
 import io.ottla.broker.metrics.health.FirstCatchUp;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.io.Uuid;

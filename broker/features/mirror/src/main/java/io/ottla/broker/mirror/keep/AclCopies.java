@@ -5,7 +5,7 @@ import io.ottla.broker.mirror.transfer.stock.HiddenNames;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Reply;
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import io.ottla.controller.access.AccessKeys;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Hosts;

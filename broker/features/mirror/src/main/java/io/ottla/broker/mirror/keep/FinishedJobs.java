@@ -2,7 +2,7 @@ package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.broker.peer.client.GroupOffsets;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.storage.TopicPartition;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import io.ottla.broker.mirror.transfer.TargetWriter;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.Reply;
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import io.ottla.controller.configdef.Fork;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.ottla.broker.mirror.transfer.stock.ReadingGroup;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Reply;
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import io.ottla.controller.configdef.BoundedPattern;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;

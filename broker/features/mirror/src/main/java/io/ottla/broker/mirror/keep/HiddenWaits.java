@@ -1,7 +1,7 @@
 package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.peer.client.WaitingRecords;
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;

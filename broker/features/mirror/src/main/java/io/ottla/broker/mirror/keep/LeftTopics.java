@@ -2,7 +2,7 @@ package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.mirror.transfer.stock.Gap;
 import io.ottla.broker.mirror.transfer.stock.NeededTopics;
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

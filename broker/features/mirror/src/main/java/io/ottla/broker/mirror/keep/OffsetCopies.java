@@ -5,7 +5,7 @@ import io.ottla.broker.mirror.report.StopReason;
 import io.ottla.broker.mirror.transfer.TargetWriter;
 import io.ottla.broker.mirror.transfer.stock.Gap;
 import io.ottla.broker.peer.client.GroupOffsets;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.controller.configdef.Fork;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;

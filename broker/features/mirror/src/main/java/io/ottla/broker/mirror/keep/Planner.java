@@ -7,7 +7,7 @@ import io.ottla.broker.mirror.source.SourceCalls;
 import io.ottla.broker.mirror.transfer.stock.PatternParts;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.WaitingRecords;
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import io.ottla.broker.text.ShellWord;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Operation;

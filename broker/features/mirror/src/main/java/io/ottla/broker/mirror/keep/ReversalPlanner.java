@@ -4,7 +4,7 @@ import io.ottla.broker.mirror.report.MirrorPlan;
 import io.ottla.broker.mirror.transfer.stock.Gap;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import io.ottla.controller.configdef.Fork;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.TopicImage;

@@ -11,7 +11,7 @@ import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.Reply;
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import io.ottla.controller.configdef.BoundedPattern;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;

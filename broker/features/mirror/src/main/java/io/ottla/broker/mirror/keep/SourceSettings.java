@@ -6,7 +6,7 @@ import io.ottla.broker.mirror.transfer.SourceReader;
 import io.ottla.broker.mirror.transfer.SourceTopic;
 import io.ottla.broker.mirror.transfer.stock.Gap;
 import io.ottla.broker.peer.client.Reply;
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.TopicKeyTable;
 import io.ottla.controller.configdef.TopicKeyTable.Way;

@@ -10,7 +10,7 @@ import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.TopicKeyTable;
 import io.ottla.controller.decide.RestoreTopic;

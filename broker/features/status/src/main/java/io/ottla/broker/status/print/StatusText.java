@@ -1,6 +1,6 @@
 package io.ottla.broker.status.print;
 
-import static io.ottla.broker.status.Words.some;
+import static io.ottla.broker.text.Words.some;
 
 import io.ottla.broker.status.ClusterState;
 import io.ottla.broker.status.ClusterState.Broker;
@@ -10,10 +10,10 @@ import io.ottla.broker.status.Finding;
 import io.ottla.broker.status.Gap;
 import io.ottla.broker.status.Level;
 import io.ottla.broker.status.Quorum;
-import io.ottla.broker.status.Words;
 import io.ottla.broker.status.rule.Status;
 import io.ottla.broker.status.rule.StopCheck;
 import io.ottla.broker.text.ShellWord;
+import io.ottla.broker.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.ottla.broker.status.print;
 import io.ottla.broker.api.sign.Sign;
 import io.ottla.broker.api.sign.Work;
 import io.ottla.broker.status.ClusterState;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.storage.job.JobKind;
 import java.util.ArrayList;
 import java.util.Comparator;

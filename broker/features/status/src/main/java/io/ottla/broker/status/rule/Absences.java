@@ -4,7 +4,7 @@ import io.ottla.broker.api.sign.Sign;
 import io.ottla.broker.status.ClusterState;
 import io.ottla.broker.status.ClusterState.Broker;
 import io.ottla.broker.status.ClusterState.Presence;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.ottla.broker.status.rule;
 
 import static io.ottla.broker.status.Finding.CONNECTION;
-import static io.ottla.broker.status.Words.some;
+import static io.ottla.broker.text.Words.some;
 
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.status.ClusterState;
@@ -9,9 +9,9 @@ import io.ottla.broker.status.ClusterState.Group;
 import io.ottla.broker.status.ClusterState.Transaction;
 import io.ottla.broker.status.Finding;
 import io.ottla.broker.status.Kind;
-import io.ottla.broker.status.Names;
 import io.ottla.broker.status.Subject;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Names;
+import io.ottla.broker.text.Words;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.ottla.broker.status.rule;
 
-import static io.ottla.broker.status.Words.some;
+import static io.ottla.broker.text.Words.some;
 
 import io.ottla.broker.api.sign.Sign;
 import io.ottla.broker.api.sign.Work;
@@ -10,7 +10,7 @@ import io.ottla.broker.status.ClusterState.Folder;
 import io.ottla.broker.status.Finding;
 import io.ottla.broker.status.Kind;
 import io.ottla.broker.status.Subject;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.storage.log.SpaceReserve;
 import java.time.Duration;
 import java.util.Comparator;

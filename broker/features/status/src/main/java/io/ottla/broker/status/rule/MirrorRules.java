@@ -5,7 +5,7 @@ import io.ottla.broker.status.ClusterState;
 import io.ottla.broker.status.Finding;
 import io.ottla.broker.status.Kind;
 import io.ottla.broker.status.Subject;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

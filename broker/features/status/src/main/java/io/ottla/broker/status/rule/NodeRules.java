@@ -1,7 +1,7 @@
 package io.ottla.broker.status.rule;
 
 import static io.ottla.broker.status.Finding.CONNECTION;
-import static io.ottla.broker.status.Words.some;
+import static io.ottla.broker.text.Words.some;
 
 import io.ottla.broker.api.sign.Sign;
 import io.ottla.broker.status.ClusterState;
@@ -12,7 +12,7 @@ import io.ottla.broker.status.Kind;
 import io.ottla.broker.status.Quorum;
 import io.ottla.broker.status.Silence;
 import io.ottla.broker.status.Subject;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import io.ottla.broker.status.ClusterState.Broker;
 import io.ottla.broker.status.Finding;
 import io.ottla.broker.status.Kind;
 import io.ottla.broker.status.Subject;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.ottla.broker.status.rule;
 
-import static io.ottla.broker.status.Words.some;
+import static io.ottla.broker.text.Words.some;
 
 import io.ottla.broker.refusal.Cause;
 import io.ottla.broker.refusal.Client;
@@ -10,7 +10,7 @@ import io.ottla.broker.status.ClusterState;
 import io.ottla.broker.status.Finding;
 import io.ottla.broker.status.Kind;
 import io.ottla.broker.status.Subject;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.controller.access.ResourceKind;
 import java.util.ArrayList;
 import java.util.Comparator;

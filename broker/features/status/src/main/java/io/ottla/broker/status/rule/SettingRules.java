@@ -1,7 +1,7 @@
 package io.ottla.broker.status.rule;
 
 import static io.ottla.broker.status.Finding.CONNECTION;
-import static io.ottla.broker.status.Words.some;
+import static io.ottla.broker.text.Words.some;
 
 import io.ottla.broker.status.ClusterState;
 import io.ottla.broker.status.ClusterState.Partition;
@@ -9,7 +9,7 @@ import io.ottla.broker.status.ClusterState.Topic;
 import io.ottla.broker.status.Finding;
 import io.ottla.broker.status.Kind;
 import io.ottla.broker.status.Subject;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -9,7 +9,7 @@ import io.ottla.broker.status.Finding;
 import io.ottla.broker.status.Kind;
 import io.ottla.broker.status.Quorum;
 import io.ottla.broker.status.Subject;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.controller.balance.RackLimit;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.ottla.broker.status.rule;
 
-import static io.ottla.broker.status.Words.some;
+import static io.ottla.broker.text.Words.some;
 
 import io.ottla.broker.status.ClusterState;
 import io.ottla.broker.status.Finding;

@@ -10,7 +10,7 @@ import io.ottla.broker.status.Gap;
 import io.ottla.broker.status.Kind;
 import io.ottla.broker.status.Quorum;
 import io.ottla.broker.status.Subject;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.controller.balance.RackLimit;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -8,7 +8,7 @@ import io.ottla.broker.status.ClusterState.Broker;
 import io.ottla.broker.status.Finding;
 import io.ottla.broker.status.Kind;
 import io.ottla.broker.status.Subject;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.controller.configdef.RackRanges;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -18,7 +18,7 @@ import io.ottla.broker.status.ClusterState.Presence;
 import io.ottla.broker.status.ClusterState.Topic;
 import io.ottla.broker.status.Gap;
 import io.ottla.broker.status.Quorum;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.storage.TopicPartition;

@@ -7,7 +7,7 @@ import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.status.ClusterState.Partition;
 import io.ottla.broker.status.ClusterState.Topic;
 import io.ottla.broker.status.Gap;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.decide.TopicNames;

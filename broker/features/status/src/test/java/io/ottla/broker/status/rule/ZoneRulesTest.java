@@ -9,7 +9,7 @@ import io.ottla.broker.data.zone.CrossingReads.Cause;
 import io.ottla.broker.status.Finding;
 import io.ottla.broker.status.Kind;
 import io.ottla.broker.status.Quorum;
-import io.ottla.broker.status.Words;
+import io.ottla.broker.text.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.ottla.broker.mirror.transfer.stock;
 
 import io.ottla.broker.peer.client.LastingException;
-import io.ottla.broker.status.Words;
 import io.ottla.broker.text.ShellWord;
+import io.ottla.broker.text.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.ottla.broker.mirror.transfer.stock;
 
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -1,6 +1,6 @@
 package io.ottla.broker.mirror.transfer.stock;
 
-import io.ottla.broker.status.Names;
+import io.ottla.broker.text.Names;
 import io.ottla.controller.configdef.BoundedPattern;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

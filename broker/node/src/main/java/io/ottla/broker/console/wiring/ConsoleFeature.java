@@ -1,0 +1,14 @@
+package io.ottla.broker.console.wiring;
+
+import io.ottla.broker.part.BrokerPart;
+import io.ottla.broker.part.Feature;
+import io.ottla.broker.part.Node;
+import java.util.List;
+
+/** The web console. */
+public final class ConsoleFeature implements Feature {
+    @Override
+    public List<BrokerPart> partsOf(Node node) {
+        return node.settings().consoleListener().isPresent() ? List.of(new ConsolePart(node)) : List.of();
+    }
+}
