@@ -31,9 +31,9 @@ class ArrowsTest {
             "",
             "testing",
             "node",
-            "observe.console.wiring",
-            "observe.prometheus.wiring",
-            "observe.status.wiring",
+            "console.wiring",
+            "metrics.prometheus.wiring",
+            "status.wiring",
             "tier.wiring",
             "schemas.wiring",
             "mirror.wiring",
@@ -49,7 +49,6 @@ class ArrowsTest {
             "tier",
             "schemas",
             "plugins",
-            "part",
             "api",
             "coordinator",
             "control",
@@ -63,7 +62,7 @@ class ArrowsTest {
             "text");
 
     /** The classes that keep their released names, each with the package that it belongs to. */
-    private static final Map<String, String> RELEASED = Map.of("BrokerStartException", "node");
+    private static final Map<String, String> RELEASED = Map.of("BrokerStartException", "config");
 
     @Test
     void aGroupUsesOnlyTheGroupsBelowIt() {

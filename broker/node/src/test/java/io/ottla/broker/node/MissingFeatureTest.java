@@ -69,7 +69,7 @@ class MissingFeatureTest {
             NodeConfig settings = withAllFeatures(silentSource.getLocalPort());
             try (RunningBroker broker = NodeStart.onRealMachine(
                     settings, fatal::add, machine -> new NodeStart(settings, machine, fatal::add, others).start())) {
-                assertThat(writeAndRead(broker.endpoints().getFirst(), "hello")).containsExactly("hello");
+                assertThat(writeAndRead(broker.endpoints().getFirst(), "hello")).containsExactly("0:hello");
                 assertThat(broker.metricsEndpoint().isEmpty()).isEqualTo(missing.equals("MetricsFeature"));
                 assertThat(broker.consoleEndpoint().isEmpty()).isEqualTo(missing.equals("ConsoleFeature"));
                 assertThat(broker.schemaRegistryUrl().isEmpty()).isEqualTo(missing.equals("SchemasFeature"));
@@ -92,6 +92,7 @@ class MissingFeatureTest {
                 .build();
     }
 
+    /** Returns the records that a fetch gets, each as offset and value. */
     private static List<String> writeAndRead(Endpoint broker, String value) throws IOException {
         try (FrameClient client = new FrameClient(new InetSocketAddress(broker.host(), broker.port()))) {
             var create = new MetadataRequest().topics(List.of(new MetadataRequestTopic().name("t")));
