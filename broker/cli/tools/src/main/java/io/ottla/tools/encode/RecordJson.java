@@ -28,6 +28,9 @@ public record RecordJson(Map<String, String> members) {
     public static final String INCOMPLETE = "the console has saved only a part of this record;"
             + " remove the line, or get the record by 'ottla read --json'";
 
+    /** From here on, a double lacks some whole numbers. */
+    private static final double ROUNDED_FROM = 0x1p53;
+
     private static final Set<String> ALWAYS_PRINTED = Set.of("topic", "partition", "offset", "timestamp", "headers");
     private static final Set<String> FIELDS = Stream.of(
                     ALWAYS_PRINTED.stream(),
@@ -142,13 +145,20 @@ public record RecordJson(Map<String, String> members) {
     private <T> Optional<T> read(String name, String expected, BiFunction<JsonFields, String, T> reader) {
         String json = members.get(name);
         try {
-            Object value = json == null ? null : Json.value(json);
+            Object value = json == null ? null : withoutZeroFraction(Json.value(json));
             return value == null
                     ? Optional.empty()
                     : Optional.ofNullable(reader.apply(new JsonFields(Map.of(name, value)), name));
         } catch (Json.InvalidJsonException | IllegalArgumentException | ArithmeticException malformed) {
             throw new FailedException("the record's '" + name + "' must be " + expected);
         }
+    }
+
+    /** pandas writes a partition or a timestamp as 1.0 if its column has gaps. */
+    private static Object withoutZeroFraction(Object value) {
+        return value instanceof Double number && number == Math.rint(number) && Math.abs(number) < ROUNDED_FROM
+                ? (Object) number.longValue()
+                : value;
     }
 
     private static Draft.Original original(JsonFields original) {

@@ -86,6 +86,19 @@ class WritingTest {
     }
 
     @Test
+    void aPartitionAndATimestampMayHaveAZeroFraction() {
+        write("{'value':1.0,'partition':2.0,'timestamp':1800000000000.0}\n", "--json");
+
+        assertThat(producer.history()).singleElement().satisfies(record -> {
+            assertThat(record.partition()).isEqualTo(2);
+            assertThat(record.timestamp()).isEqualTo(1_800_000_000_000L);
+            assertThat(record.value()).asString(UTF_8).isEqualTo("1.0");
+        });
+        assertThatThrownBy(() -> write("{'value':1,'partition':1.5}\n", "--json"))
+                .hasMessageContaining("'partition' must be a whole number");
+    }
+
+    @Test
     void aShortFirstLineIsSentBeforeMoreInputArrives() {
         InputStream typed = new ByteArrayInputStream("a\n".getBytes(UTF_8)) {
             @Override
