@@ -128,6 +128,7 @@ class ArrowsTest {
         "com.google.protobuf.., io.ottla.broker.metrics.telemetry",
         "org.snakeyaml.., io.ottla.broker.provision.format",
         "picocli.., io.ottla.broker.[text.option|cli]",
+        "org.bouncycastle.., io.ottla.broker.[net.tls|cli.certificate]",
         "org.jose4j.., io.ottla.broker.security.oauth",
         "com.nimbusds.., io.ottla.broker.console.oidc",
         "org.apache.kafka.., io.ottla.bridge.kafka",

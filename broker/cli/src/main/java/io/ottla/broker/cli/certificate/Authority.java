@@ -1,9 +1,8 @@
 package io.ottla.broker.cli.certificate;
 
 import io.netty.util.NetUtil;
-import io.ottla.broker.net.tls.Der;
+import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -11,40 +10,34 @@ import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
-import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Date;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.ContentSigner;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/**
- * An authority that signs certificates.
- *
- * <p>The extensions of a certificate are known by these numbers (RFC 5280):
- *
- * <pre>
- *   2.5.29.14   the identifier of its own key
- *   2.5.29.15   what its key may be used for
- *   2.5.29.17   its host names and addresses
- *   2.5.29.19   whether it belongs to an authority
- *   2.5.29.35   the identifier of its authority's key
- *   2.5.29.37   whether it is for servers (1.3.6.1.5.5.7.3.1), for clients (1.3.6.1.5.5.7.3.2) or for both
- * </pre>
- */
+/** An authority that signs certificates. Bouncy Castle encodes the certificates, and Java makes the keys and signatures. */
 final class Authority {
-    private static final byte[] SIGNED_BY_ECDSA = Der.sequence(Der.object("1.2.840.10045.4.3.2"));
+    private static final boolean CRITICAL = true;
     private static final int SERIAL_BITS = 120;
     private static final int KEY_ID_BYTES = 20;
-
-    /**
-     * The permitted uses of a key. Each use has one bit, in the order of RFC 5280 from the highest bit down. The first
-     * argument is the number of unused bits at the end.
-     */
-    private static final byte[] MAY_SIGN = Der.bits(7, (byte) 0x80);
-
-    private static final byte[] MAY_SIGN_CERTIFICATES = Der.bits(1, (byte) 0x06);
 
     private final X500Principal name;
     private final Instant from;
@@ -75,8 +68,9 @@ final class Authority {
         this.certificate = sign(
                 name,
                 keys.getPublic(),
-                extension("2.5.29.19", true, Der.sequence(Der.yes())),
-                extension("2.5.29.15", true, MAY_SIGN_CERTIFICATES));
+                draft -> draft.addExtension(Extension.basicConstraints, CRITICAL, new BasicConstraints(/* cA= */ true))
+                        .addExtension(
+                                Extension.keyUsage, CRITICAL, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign)));
     }
 
     /** The authority's private key with its certificate. */
@@ -97,16 +91,17 @@ final class Authority {
      */
     Identity issue(String commonName, List<String> hosts) throws GeneralSecurityException {
         KeyPair own = newKeys();
-        byte[] uses = Der.sequence(Der.object("1.3.6.1.5.5.7.3.1"), Der.object("1.3.6.1.5.5.7.3.2"));
-        byte[] byAuthority = Der.sequence(Der.numbered(0, keyId(keys.getPublic())));
-        byte[] names = Der.sequence(hosts.stream().map(Authority::host).toArray(byte[][]::new));
-        byte[] signed = sign(
-                new X500Principal("CN=" + commonName),
-                own.getPublic(),
-                extension("2.5.29.15", true, MAY_SIGN),
-                extension("2.5.29.37", false, uses),
-                extension("2.5.29.35", false, byAuthority),
-                hosts.isEmpty() ? new byte[0] : extension("2.5.29.17", false, names));
+        KeyPurposeId[] purposes = {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
+        AuthorityKeyIdentifier signer = new AuthorityKeyIdentifier(keyId(keys.getPublic()));
+        GeneralName[] names = hosts.stream().map(Authority::host).toArray(GeneralName[]::new);
+        byte[] signed = sign(new X500Principal("CN=" + commonName), own.getPublic(), draft -> {
+            draft.addExtension(Extension.keyUsage, CRITICAL, new KeyUsage(KeyUsage.digitalSignature));
+            draft.addExtension(Extension.extendedKeyUsage, !CRITICAL, new ExtendedKeyUsage(purposes));
+            draft.addExtension(Extension.authorityKeyIdentifier, !CRITICAL, signer);
+            if (names.length > 0) {
+                draft.addExtension(Extension.subjectAlternativeName, !CRITICAL, new GeneralNames(names));
+            }
+        });
         return new Identity(own.getPrivate(), signed);
     }
 
@@ -116,34 +111,39 @@ final class Authority {
         return generator.generateKeyPair();
     }
 
-    private byte[] sign(X500Principal subject, PublicKey key, byte[]... extensions) throws GeneralSecurityException {
-        byte[] content = Der.sequence(
-                Der.around(0, Der.integer(BigInteger.TWO)),
-                Der.integer(new BigInteger(SERIAL_BITS, random).setBit(SERIAL_BITS)),
-                SIGNED_BY_ECDSA,
-                name.getEncoded(),
-                Der.sequence(Der.time(from), Der.time(to)),
-                subject.getEncoded(),
-                key.getEncoded(),
-                Der.around(
-                        3, Der.sequence(extension("2.5.29.14", false, Der.octets(keyId(key))), Der.join(extensions))));
-        Signature signature = Signature.getInstance("SHA256withECDSA");
-        signature.initSign(keys.getPrivate(), random);
-        signature.update(content);
-        return Der.sequence(content, SIGNED_BY_ECDSA, Der.bits(0, signature.sign()));
+    /** The extensions of a certificate, which say what its key may be used for. */
+    private interface Extensions {
+        void addTo(X509v3CertificateBuilder draft) throws IOException;
     }
 
-    private static byte[] extension(String id, boolean isCritical, byte[] value) {
-        return Der.sequence(Der.object(id), isCritical ? Der.yes() : new byte[0], Der.octets(value));
+    private byte[] sign(X500Principal subject, PublicKey key, Extensions extensions) throws GeneralSecurityException {
+        BigInteger serial = new BigInteger(SERIAL_BITS, random).setBit(SERIAL_BITS);
+        X509v3CertificateBuilder draft =
+                new JcaX509v3CertificateBuilder(name, serial, Date.from(from), Date.from(to), subject, key);
+        try {
+            draft.addExtension(Extension.subjectKeyIdentifier, !CRITICAL, new SubjectKeyIdentifier(keyId(key)));
+            extensions.addTo(draft);
+            ContentSigner signer = new JcaContentSignerBuilder("SHA256withECDSA")
+                    .setSecureRandom(random)
+                    .build(keys.getPrivate());
+            return draft.build(signer).getEncoded();
+        } catch (IOException | OperatorCreationException e) {
+            throw new GeneralSecurityException("cannot sign a certificate for " + subject + ": " + e.getMessage(), e);
+        }
     }
 
-    /** The identifier by which certificates refer to a key. */
+    /**
+     * The identifier by which certificates refer to a key. The formula must stay, since a new certificate names its
+     * authority by the identifier that an earlier release has stored in the authority's certificate.
+     */
     private static byte[] keyId(PublicKey key) throws GeneralSecurityException {
         return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()), KEY_ID_BYTES);
     }
 
-    private static byte[] host(String name) {
+    private static GeneralName host(String name) {
         byte[] address = NetUtil.createByteArrayFromIpAddressString(name);
-        return address == null ? Der.numbered(2, name.getBytes(StandardCharsets.US_ASCII)) : Der.numbered(7, address);
+        return address == null
+                ? new GeneralName(GeneralName.dNSName, name)
+                : new GeneralName(GeneralName.iPAddress, new DEROctetString(address));
     }
 }

@@ -9,6 +9,6 @@
  *
  * <p>{@code ottla init} gets a {@code HostCertificate} for each node from a {@code CertificateSource}.
  *
- * <p>A running broker uses nothing of this package but {@link io.ottla.broker.net.tls.Der}.
+ * <p>A running broker uses nothing of this package.
  */
 package io.ottla.broker.cli.certificate;

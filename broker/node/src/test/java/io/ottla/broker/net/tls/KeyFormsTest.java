@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.config.NodeConfig;
+import io.ottla.controller.configdef.Secret;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,6 +70,15 @@ class KeyFormsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"ec -aes256", "pkcs8 -topk8 -v2 des3", "pkcs8 -topk8 -v2 aes256"})
+    void aPasswordMayHaveLettersBeyondAscii(String form) throws Exception {
+        openssl.run("openssl " + form + " -in ec -out key -passout pass:$(printf 't\\303\\274lip')");
+        String key = Files.readString(Path.of(openssl.path("key")));
+
+        assertThat(Pem.privateKey(key, new Secret("tülip")).getAlgorithm()).isEqualTo("EC");
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "PEM, cat key; openssl crl2pkcs7 -nocrl -certfile node.pem",
         "PEM, sed 's/$/\\\\n/' node.pem | tr -d '\\n'",
@@ -97,6 +108,7 @@ class KeyFormsTest {
     @ParameterizedTest
     @CsvSource({
         "openssl ec -in ec -aes128 -passout pass:fern, ssl.key.password is wrong",
+        "openssl pkcs8 -topk8 -in ec -v2 des3 -passout pass:fern, ssl.key.password is wrong",
         "openssl ec -in ec | sed 3d, its private key is damaged",
         "openssl ecparam -genkey -name secp256k1, P-256",
         "openssl pkey -in ec -outform DER, openssl pkey -inform DER"

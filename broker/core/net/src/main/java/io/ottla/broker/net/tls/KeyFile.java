@@ -160,9 +160,15 @@ public record KeyFile(List<PrivateKey> keys, List<X509Certificate> certificates)
             if (store.isPresent()) {
                 return store.get().read(password);
             }
-            return Pem.isKey(content)
-                    ? of(List.of(Pem.privateKey(content, password)), List.of())
-                    : of(List.of(), Pem.certificates(content));
+            // Certificates come first, since Java tells them without the help of Bouncy Castle.
+            try {
+                return of(List.of(), Pem.certificates(content));
+            } catch (CertificateException noCertificate) {
+                if (!PrivateKeys.isKey(content)) {
+                    throw noCertificate;
+                }
+                return of(List.of(PrivateKeys.decode(content, password)), List.of());
+            }
         }
     }
 }

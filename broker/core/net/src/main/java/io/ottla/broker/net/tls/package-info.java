@@ -11,6 +11,7 @@
  * <p>Java's TLS can serve every connection. {@code BoringSsl} needs less CPU, and takes those for which it does the
  * same: {@code BoringSslLimits} decides for a listener, and {@code ClientHello} for each of its clients.
  *
- * <p>If no listener uses TLS, none of these classes is loaded.
+ * <p>If no listener uses TLS, none of these classes is loaded. Bouncy Castle is loaded only for a private key in a form
+ * that Java lacks, by {@code OpenSslKeys}.
  */
 package io.ottla.broker.net.tls;

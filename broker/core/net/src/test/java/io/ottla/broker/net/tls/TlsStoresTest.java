@@ -9,6 +9,9 @@ import io.ottla.broker.net.tls.TlsSettings.Store;
 import io.ottla.controller.configdef.Secret;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -21,6 +24,10 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.bouncycastle.asn1.pkcs.EncryptedPrivateKeyInfo;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -69,10 +76,31 @@ class TlsStoresTest {
                 .hasMessage("ssl.key.password is wrong for its private key");
     }
 
+    /** Java takes long to verify the signed jars of Bouncy Castle, which would delay each start with TLS. */
     @Test
-    void anEncryptedKeyWithoutTheNameOfItsCipherIsDamaged() {
-        byte[] scheme = Der.sequence(Der.object("1.2.840.113549.1.5.13"));
-        String key = pem("ENCRYPTED PRIVATE KEY", Der.sequence(scheme, Der.octets(new byte[16])));
+    void aKeyInPkcs8NeedsNoBouncyCastle() throws Exception {
+        String plain = pem(
+                "PRIVATE KEY", Pem.privateKey(ENCRYPTED, new Secret("secret")).getEncoded());
+        URL[] ownCode = Stream.of(Pem.class, Secret.class)
+                .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
+                .toArray(URL[]::new);
+
+        try (URLClassLoader withoutLibraries = new URLClassLoader(ownCode, ClassLoader.getPlatformClassLoader())) {
+            Class<?> secret = withoutLibraries.loadClass(Secret.class.getName());
+            Method read = withoutLibraries
+                    .loadClass(Pem.class.getName())
+                    .getDeclaredMethod("privateKey", String.class, secret);
+            read.setAccessible(true);
+            Object password = secret.getConstructor(String.class).newInstance("secret");
+
+            assertThat(read.invoke(null, ENCRYPTED, password)).isEqualTo(read.invoke(null, plain, password));
+        }
+    }
+
+    @Test
+    void anEncryptedKeyWithoutTheNameOfItsCipherIsDamaged() throws Exception {
+        AlgorithmIdentifier scheme = new AlgorithmIdentifier(PKCSObjectIdentifiers.id_PBES2);
+        String key = pem("ENCRYPTED PRIVATE KEY", new EncryptedPrivateKeyInfo(scheme, new byte[16]).getEncoded());
 
         assertThatThrownBy(() -> Pem.privateKey(key, new Secret("secret"))).hasMessage("its private key is damaged");
     }
