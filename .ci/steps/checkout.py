@@ -35,7 +35,7 @@ class Checkout:
 
     def edited_since(self, commit: str, *paths: str) -> set[str]:
         """Like changed_since, but without Java files that have only moved, or have only other imports."""
-        ignored = ("-I^import ", "-I^package ", "-I^$")
+        ignored = ("-I^import ", "-I^package ", "--ignore-blank-lines")
         try:
             rows = self.git("diff", "--find-renames", "-l0", "--no-prefix", "-U0", *ignored, commit, "--", *paths)
         except subprocess.CalledProcessError:

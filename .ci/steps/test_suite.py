@@ -40,6 +40,17 @@ class Changes(WithStandIns):
     def test_all_are_due_in_a_clone_without_the_release(self) -> None:
         self.assertEqual(self.due("0123456789"), ["ATest", "BTest"])
 
+    def test_a_file_that_has_only_moved_is_not_edited(self) -> None:
+        body = "".join(f"int field{number};\n" for number in range(20))
+        self.commit(f"package a;\n\nimport a.B;\n\n{body}", "a/Moved.java")
+        self.commit("class Edited {}\n", "a/Edited.java")
+        (self.checkout / "b").mkdir()
+        self.git("mv", "a/Moved.java", "b/Moved.java")
+        (self.checkout / "b/Moved.java").write_text(f"package b;\n\nimport b.B;\n\n{body}")
+        (self.checkout / "a/Edited.java").write_text("final class Edited {}\n")
+        (self.checkout / "a/New.java").write_text("class New {}\n")
+        self.assertEqual(Suite(self.checkout).edited_since("HEAD", "*.java"), {"a/Edited.java", "a/New.java"})
+
     def test_a_simulation_in_a_nested_module_is_found(self) -> None:
         self.write("NewSimulationTest", "@Seeded(1)", "broker/part")
         self.assertEqual(Suite(self.checkout).simulations()["New"].module, "broker/part")

@@ -1,5 +1,7 @@
 package io.ottla.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Mirrors and restores create topics and store offsets only by the {@link TargetWriter}, so that a mend reaches all. */
 class OneWayToCarryTest {
 
-    private static final String FEATURES = "io.ottla.broker.(transfer|mirror|backup|tier|cli.mirror|cli.restore)\\..*";
+    private static final String FEATURES = "io.ottla.broker.(mirror|tier|cli.backup|cli.mirror|cli.restore)\\..*";
     private static final String WRITER = TargetWriter.class.getName();
 
     private static Stream<String> callersOf(Class<?> owner, String methods) {
@@ -56,8 +58,8 @@ class OneWayToCarryTest {
                 .that()
                 .resideInAnyPackage("io.ottla.broker.cli.backup..", "io.ottla.broker.cli.restore..")
                 .should()
-                .dependOnClassesThat()
-                .resideInAPackage("io.ottla.broker..mirror..")
+                .dependOnClassesThat(resideInAPackage("io.ottla.broker..mirror..")
+                        .and(resideOutsideOfPackage("io.ottla.broker.mirror.transfer..")))
                 .check(ProductionClasses.ALL);
     }
 }

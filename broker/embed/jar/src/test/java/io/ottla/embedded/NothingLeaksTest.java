@@ -66,7 +66,7 @@ class NothingLeaksTest {
     void theArtifactsBringOnlyEachOther(String module) throws Exception {
         Document pom = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
-                .parse(Path.of("../..", module, "pom.xml").toFile());
+                .parse(Path.of("../../..", module, "pom.xml").toFile());
         String inherited =
                 "/project/dependencies/*[not(optional='true' or scope='test' or scope='provided')]/artifactId";
 

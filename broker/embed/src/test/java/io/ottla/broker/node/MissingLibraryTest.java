@@ -3,6 +3,7 @@ package io.ottla.broker.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.config.SettingsBridge;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -19,7 +20,11 @@ class MissingLibraryTest {
     void aStartWithoutALibraryLeavesNoTemporaryFolder() throws ReflectiveOperationException {
         Class<?> type = new WithoutPcollections().loadClass("io.ottla.broker.config.Settings");
         Object settings = type.getMethod("embedded").invoke(null);
-        Object storage = type.getMethod("storage").invoke(settings);
+        Object config = type.getClassLoader()
+                .loadClass(SettingsBridge.class.getName())
+                .getMethod("unwrap", type)
+                .invoke(null, settings);
+        Object storage = config.getClass().getMethod("storage").invoke(config);
         List<?> folders = (List<?>) storage.getClass().getMethod("logDirs").invoke(storage);
         Class<?> ottla = type.getClassLoader().loadClass("io.ottla.broker.Ottla");
 
