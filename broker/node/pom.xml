@@ -63,13 +63,6 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-broker-security</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.ottla</groupId>
       <artifactId>ottla-broker-data</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

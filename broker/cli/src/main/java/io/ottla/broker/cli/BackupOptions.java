@@ -2,8 +2,8 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.backup.save.Backup;
 import io.ottla.broker.cli.backup.save.Selection;
+import io.ottla.broker.cli.backup.store.BackupPlace;
 import io.ottla.broker.cli.restore.point.Wish;
-import io.ottla.broker.config.BackupPlace;
 import io.ottla.broker.text.Times;
 import io.ottla.broker.text.option.Arguments;
 import io.ottla.broker.text.option.Option;

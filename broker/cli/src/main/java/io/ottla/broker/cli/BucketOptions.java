@@ -4,6 +4,7 @@ import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.text.option.Arguments;
 import io.ottla.broker.text.option.Option;
+import io.ottla.broker.tier.TierKeys;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,7 @@ final class BucketOptions {
         Path file = config.or(() -> environment).orElseThrow(() -> parsed.wrongUse(CONFIG + " is missing"));
         NodeConfig settings =
                 new StartOptions(config, environment, Optional.empty(), Optional.empty(), Map.of()).settings(variables);
-        if (settings.tier().isEmpty()) {
+        if (TierKeys.settingsOf(settings).isEmpty()) {
             throw new SettingsException(
                     file + " does not turn on tiered storage; it needs remote.log.storage.system.enable=true, and"
                             + " rsm.config.storage.s3.bucket.name or rsm.config.storage.root");

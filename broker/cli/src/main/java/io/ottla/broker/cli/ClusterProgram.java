@@ -6,6 +6,7 @@ import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.PropertiesFile;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.config.TestListener;
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.broker.part.machine.Modules;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.broker.text.option.Arguments;
@@ -188,7 +189,7 @@ final class ClusterProgram extends Command {
         }
         String address = "localhost:" + port;
         List<NodeConfig> settings = cluster.nodes().stream()
-                .map(node -> NodeConfig.builder(PropertiesFile.read(node.settings()))
+                .map(node -> NodeConfigs.builder(PropertiesFile.read(node.settings()))
                         .set(TestListener.KEY, address)
                         .build())
                 .toList();

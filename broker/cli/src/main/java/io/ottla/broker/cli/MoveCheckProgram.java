@@ -20,6 +20,7 @@ import io.ottla.broker.config.PropertiesFile;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.config.TrialStart;
 import io.ottla.broker.mirror.transfer.stock.HiddenNames;
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.broker.text.option.Arguments;
 import io.ottla.broker.text.option.Option;
 import io.ottla.broker.text.option.Usage;
@@ -82,12 +83,12 @@ final class MoveCheckProgram extends ClientCommand {
             report.add(GroupsInAcls.findings(acls));
         }
         if (keys.isPresent()) {
-            TrialStart trial = TrialStart.ofFile(keys.get());
+            TrialStart trial = TrialStart.ofFile(keys.get(), NodeConfigs.featureKeys());
             report.addFile(trial);
             report.addFile(TrialStart.ofKafkasReading(file.orElseThrow(), keys.get()));
             report.add(JvmCheck.of(file.orElseThrow()).findings());
             if (trial.refusals().isEmpty()) {
-                NodeConfig settings = NodeConfig.builder(keys.get()).build();
+                NodeConfig settings = NodeConfigs.builder(keys.get()).build();
                 report.useDefaultsOf(keys.get().values());
                 report.add(new NodeCheck(keys.get(), settings, cluster.state()).findings());
                 report.add(MetadataLogCheck.findings(

@@ -6,6 +6,7 @@ import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Listener;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.console.ConsoleKeys;
 import io.ottla.broker.metrics.prometheus.MetricsEndpoint;
 import io.ottla.broker.text.Distribution;
 import io.ottla.broker.text.json.JsonObject;
@@ -199,8 +200,8 @@ final class Program {
     }
 
     private static boolean isConsoleEncrypted(NodeConfig settings) {
-        return settings.consoleListener().isPresent()
-                && settings.consoleSource().securityProtocol().encrypted();
+        return ConsoleKeys.address(settings).isPresent()
+                && ConsoleKeys.source(settings).securityProtocol().encrypted();
     }
 
     static String reason(Throwable e) {

@@ -5,6 +5,7 @@ import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.SafeDefaults;
 import io.ottla.broker.config.SettingsBridge;
+import io.ottla.broker.node.NodeConfigs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,7 +120,7 @@ public final class Rehearsal {
     }
 
     private static NodeConfig.Builder onTemporaryData() {
-        return asInService(NodeConfig.builder()).listen("localhost", 0).temporaryData();
+        return asInService(NodeConfigs.builder()).listen("localhost", 0).temporaryData();
     }
 
     /** Temporary data implies Kafka's defaults, and the archive would then lack the code for Ottla's. */

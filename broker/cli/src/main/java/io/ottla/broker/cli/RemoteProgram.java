@@ -7,6 +7,7 @@ import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.broker.text.option.Arguments;
 import io.ottla.broker.text.option.Usage;
+import io.ottla.broker.tier.TierKeys;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.broker.tier.export.KafkaSegmentTopic;
 import io.ottla.storage.disk.RefusalReason;
@@ -73,7 +74,7 @@ final class RemoteProgram extends ClientCommand {
 
     private void export(Arguments parsed) throws IOException, InterruptedException {
         NodeConfig settings = BucketOptions.settings(parsed, System.getenv());
-        TierSettings tier = settings.tier().orElseThrow();
+        TierSettings tier = TierKeys.settingsOf(settings).orElseThrow();
         try (var connections = connect(parsed);
                 ObjectStore store = ObjectStores.open(tier.store(), new SecureRandom())) {
             var bucket = new Bucket(store, new RemoteKeys(tier.keyPrefix()));

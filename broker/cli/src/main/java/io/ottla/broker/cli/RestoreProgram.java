@@ -9,6 +9,7 @@ import io.ottla.broker.text.json.JsonObject;
 import io.ottla.broker.text.option.Arguments;
 import io.ottla.broker.text.option.Option;
 import io.ottla.broker.text.option.Usage;
+import io.ottla.broker.tier.TierKeys;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.object.ObjectStore;
@@ -76,7 +77,7 @@ final class RestoreProgram extends ClientCommand {
     private List<String> restore(List<String> topics, NodeConfig settings, Arguments parsed, List<String> restored)
             throws InterruptedException {
         RandomGenerator random = new SecureRandom();
-        TierSettings tier = settings.tier().orElseThrow();
+        TierSettings tier = TierKeys.settingsOf(settings).orElseThrow();
         try (var connections = connect(parsed);
                 ObjectStore store = ObjectStores.open(tier.store(), random)) {
             say("Restoring from " + tier.store() + (tier.keyPrefix().isEmpty() ? "" : ", prefix " + tier.keyPrefix()));

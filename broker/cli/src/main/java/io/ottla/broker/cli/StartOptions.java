@@ -8,6 +8,7 @@ import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.NodeDefaults;
 import io.ottla.broker.config.PropertiesFile;
 import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.node.NodeConfigs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -101,7 +102,7 @@ record StartOptions(
 
     private NodeConfig.Builder byFile() {
         if (config.isEmpty()) {
-            return NodeConfig.builder();
+            return NodeConfigs.builder();
         }
         GivenKeys keys = PropertiesFile.read(config.get());
         boolean isAllInOptions = DATA_FOLDERS.stream().anyMatch(set::containsKey)
@@ -112,7 +113,7 @@ record StartOptions(
                     config.get() + " sets no key that Ottla knows; restore the file, or start without --config");
         }
         boolean isAlone = NodeDefaults.isAlone(keys.values()) && NodeDefaults.isAlone(set);
-        return NodeConfig.builder(isAlone ? NodeDefaults.GROUPS_START_AT_ONCE : Map.of())
+        return NodeConfigs.builder(isAlone ? NodeDefaults.GROUPS_START_AT_ONCE : Map.of())
                 .given(keys);
     }
 
@@ -122,7 +123,7 @@ record StartOptions(
         GivenKeys fallback = PropertiesFile.read(environment.orElseThrow());
         boolean anythingGiven = ofProcess.tellAnything()
                 || mounted.filter(GivenKeys::tellAnything).isPresent();
-        NodeConfig.Builder builder = NodeConfig.builder(Map.of());
+        NodeConfig.Builder builder = NodeConfigs.builder(Map.of());
         Set<String> dropped = new HashSet<>();
         if (!anythingGiven || fallback.byVariables()) {
             builder.given(fallback);

@@ -3,7 +3,7 @@ package io.ottla.broker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.broker.config.BackupPlace;
+import io.ottla.broker.cli.backup.store.BackupPlace;
 import io.ottla.storage.object.StoreSettings;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,6 +8,7 @@ import io.ottla.broker.config.GivenKeys;
 import io.ottla.broker.config.PropertiesFile;
 import io.ottla.broker.config.TrialStart;
 import io.ottla.broker.net.tls.OpenSsl;
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.broker.text.option.profile.Profiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -79,7 +80,8 @@ record InitSite(Path folder) {
 
     /** Checks a host's settings and certificate as a start does, and as OpenSSL's clients do. */
     void checkNode(String host) throws Exception {
-        assertThat(TrialStart.ofFile(GivenKeys.of(prepareNode(host)))).isEqualTo(new TrialStart(List.of(), List.of()));
+        assertThat(TrialStart.ofFile(GivenKeys.of(prepareNode(host)), NodeConfigs.featureKeys()))
+                .isEqualTo(new TrialStart(List.of(), List.of()));
         new OpenSsl(path(host))
                 .run("openssl verify -purpose sslserver -CAfile ../ca.pem -untrusted node.pem "
                         + (host.matches("\\d.*") ? "-verify_ip " : "-verify_hostname ") + host + " node.pem");

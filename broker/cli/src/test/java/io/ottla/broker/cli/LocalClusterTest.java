@@ -7,6 +7,7 @@ import io.ottla.broker.config.GivenKeys;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.PropertiesFile;
 import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.storage.disk.FileDisk;
 import java.io.ByteArrayOutputStream;
@@ -143,7 +144,7 @@ class LocalClusterTest {
         LocalCluster cluster = cluster(1);
         cluster.prepare(false);
 
-        NodeConfig settings = NodeConfig.builder(
+        NodeConfig settings = NodeConfigs.builder(
                         PropertiesFile.read(cluster.nodes().getFirst().settings()))
                 .build();
         assertThat(settings.replicasFollowBrokers()).isTrue();

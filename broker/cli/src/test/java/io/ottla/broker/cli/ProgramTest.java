@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.cli.Program.Outcome;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.NodeConfig;
+import io.ottla.broker.schemas.SchemasKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -129,7 +130,7 @@ class ProgramTest {
     void theSchemaRegistryServesThisMachineUnlessItsKeySaysMore(String options, String address) {
         run(this::serve, ("start " + options).split(" ", -1));
 
-        assertThat(started.get().schemasListener()).isEqualTo(Endpoint.parse(address));
+        assertThat(SchemasKeys.address(started.get())).isEqualTo(Endpoint.parse(address));
     }
 
     /** Scripts that start Kafka's images wait for one of these messages. */

@@ -7,6 +7,8 @@ import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.FormatSettings;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.metrics.prometheus.MetricsKeys;
+import io.ottla.broker.node.NodeConfigs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +76,7 @@ class StartOptionsTest {
     void aFileChangesOnlyTheKeysThatItNames() throws IOException {
         Path file = file("server.properties", "num.partitions=3\n");
         Map<String, String> expected =
-                new HashMap<>(NodeConfig.builder().build().configs().given());
+                new HashMap<>(NodeConfigs.builder().build().configs().given());
         expected.put("num.partitions", "3");
 
         assertThat(byFile(file, Map.of()).configs().given()).isEqualTo(expected);
@@ -125,7 +127,7 @@ class StartOptionsTest {
         assertThat(settings.node().nodeId()).isEqualTo(7);
         assertThat(settings.broker().defaultPartitions()).isEqualTo(3);
         assertThat(settings.node().rack()).contains("option");
-        assertThat(settings.metricsListener()).contains(new Endpoint("0.0.0.0", 9404));
+        assertThat(MetricsKeys.address(settings)).contains(new Endpoint("0.0.0.0", 9404));
     }
 
     @Test

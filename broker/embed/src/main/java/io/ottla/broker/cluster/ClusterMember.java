@@ -4,6 +4,7 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.TestedBrokers;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.NodeConfig;
+import io.ottla.broker.schemas.SchemasKeys;
 import io.ottla.broker.testing.bed.Testbed;
 import io.ottla.broker.testing.run.Member;
 import io.ottla.broker.testing.run.TestedNode;
@@ -92,7 +93,7 @@ final class ClusterMember implements Member {
     /** Replaces a schema registry's port 0 by one that stays the same over restarts. */
     private NodeConfig withLastingRegistry(NodeConfig.Builder builder) {
         NodeConfig wanted = builder.build();
-        Optional<Endpoint> registry = wanted.schemasListener().filter(address -> address.port() == 0);
+        Optional<Endpoint> registry = SchemasKeys.address(wanted).filter(address -> address.port() == 0);
         if (registry.isEmpty()) {
             return wanted;
         }

@@ -1,5 +1,6 @@
 package io.ottla.broker.config;
 
+import io.ottla.broker.node.NodeConfigs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ public final class Settings {
 
     /** Starts from the defaults of a single node. */
     public static Builder builder() {
-        return new Builder(NodeConfig.builder());
+        return new Builder(NodeConfigs.builder());
     }
 
     /**
@@ -37,7 +38,7 @@ public final class Settings {
      * and a single node listens on {@code localhost:9092}.
      */
     public static Builder builder(Map<String, String> properties) {
-        return new Builder(NodeConfig.builder(properties));
+        return new Builder(NodeConfigs.builder(properties));
     }
 
     /** One line for each oddity that does not stop the start, such as an unknown key. The broker logs these lines. */

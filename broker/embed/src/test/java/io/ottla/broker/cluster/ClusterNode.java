@@ -1,11 +1,11 @@
 package io.ottla.broker.cluster;
 
 import io.ottla.broker.Ottla;
-import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.PropertiesFile;
 import io.ottla.broker.config.SettingsBridge;
 import io.ottla.broker.net.FrameClient;
 import io.ottla.broker.net.dispatch.Calls;
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.broker.node.format.FirstUser;
 import io.ottla.broker.node.format.FirstVoters;
 import io.ottla.broker.node.format.FolderFormat;
@@ -73,12 +73,12 @@ final class ClusterNode implements AutoCloseable {
 
     void start() {
         running = Ottla.start(SettingsBridge.wrap(
-                NodeConfig.builder(PropertiesFile.read(config())).build()));
+                NodeConfigs.builder(PropertiesFile.read(config())).build()));
     }
 
     /** Starts without {@link #format}. The broker itself formats its empty data folder. */
     void startNew() {
-        running = Ottla.start(SettingsBridge.wrap(NodeConfig.builder(PropertiesFile.read(config()))
+        running = Ottla.start(SettingsBridge.wrap(NodeConfigs.builder(PropertiesFile.read(config()))
                 .newClusterId(CLUSTER)
                 .build()));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.config.KeyEffectTable.Sample;
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigKey;
 import io.ottla.controller.configdef.InvalidConfigException;
@@ -224,7 +225,7 @@ class KeyEffectsTest {
         Map<String, String> keys = new HashMap<>(node);
         keys.putAll(changes);
         keys.values().removeIf(String::isEmpty);
-        return NodeConfig.builder(keys);
+        return NodeConfigs.builder(keys);
     }
 
     private static Stream<String> namesIn(ConfigDefinitions definitions) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsBridge;
+import io.ottla.broker.metrics.prometheus.MetricsKeys;
 import io.ottla.controller.access.AccessKeys;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,7 +62,8 @@ class GuardedMetricsTest {
                 .set("sasl.enabled.mechanisms", "SCRAM-SHA-256")
                 .build();
 
-        assertThat(SettingsBridge.unwrap(settings).metricsGuard().hidesNames()).isTrue();
+        assertThat(MetricsKeys.guard(SettingsBridge.unwrap(settings)).hidesNames())
+                .isTrue();
     }
 
     @Test

@@ -55,7 +55,7 @@ final class DataFolderOpening {
             if (settings.node().newClusterId().isEmpty()) {
                 used.refuseEmptied(found);
             }
-            if (settings.tier().isEmpty()) {
+            if (!settings.hasRemoteStorage()) {
                 refuseTieredLogs(TieredTopics.in(disk, metadataFolder), found);
             }
             MetadataCheck.run(

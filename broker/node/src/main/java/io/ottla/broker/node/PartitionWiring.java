@@ -122,7 +122,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
     public void follow(ControllerAccess cluster) {
         if (cluster.link().isPresent()) {
             service().ledgers().keep(metrics);
-        } else if (node.settings().tier().isEmpty()) {
+        } else if (!node.settings().hasRemoteStorage()) {
             // No election depends on this broker's logs, and no bucket is compared with them.
             service().serveEarly(() -> usable.complete(null));
         }

@@ -72,9 +72,7 @@ final class StallWiring implements BrokerPart, HungDisks.Broker {
 
     /** Disks are watched if other brokers may take over, or if the metrics or the console can tell of a hang. */
     static boolean isNeeded(NodeConfig settings) {
-        return settings.controller().quorum().isOpen()
-                || settings.metricsListener().isPresent()
-                || settings.consoleListener().isPresent();
+        return settings.controller().quorum().isOpen() || settings.showsHealth();
     }
 
     @Override

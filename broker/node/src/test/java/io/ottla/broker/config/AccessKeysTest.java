@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.controller.access.AccessKeys;
 import io.ottla.controller.access.AccessPolicy;
 import java.util.Set;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the settings of the authorizer, which decides what each client may do. */
 class AccessKeysTest {
     private static NodeConfig.Builder withAuthorizer() {
-        return NodeConfig.builder()
+        return NodeConfigs.builder()
                 .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
     }
 
@@ -31,13 +32,13 @@ class AccessKeysTest {
 
     @Test
     void withoutAnAuthorizerThereAreNoRules() {
-        assertThat(AccessKeys.policy(NodeConfig.builder().build().configs().given()))
+        assertThat(AccessKeys.policy(NodeConfigs.builder().build().configs().given()))
                 .isEmpty();
     }
 
     @Test
     void superUsersWithoutAnAuthorizerCauseAWarning() {
-        assertThat(NodeConfig.builder().set("super.users", "User:a").build().warnings())
+        assertThat(NodeConfigs.builder().set("super.users", "User:a").build().warnings())
                 .singleElement()
                 .asString()
                 .startsWith("super.users has no effect without authorizer.class.name");

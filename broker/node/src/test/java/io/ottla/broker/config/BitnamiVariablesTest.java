@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.net.tls.TlsSettings.ClientAuth;
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.controller.configdef.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ class BitnamiVariablesTest {
                 "KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP",
                 "OUT_SIDE:?,INTERNAL:?,CONTROLLER:?".replace("?", protocol));
         Stream.of(more).map(line -> line.split("=", 2)).forEach(line -> variables.put("KAFKA_" + line[0], line[1]));
-        return NodeConfig.builder(KafkaVariables.read(variables)).build();
+        return NodeConfigs.builder(KafkaVariables.read(variables)).build();
     }
 
     private static TlsSettings tls(NodeConfig settings, String listener) {

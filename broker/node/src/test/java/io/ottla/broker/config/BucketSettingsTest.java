@@ -3,6 +3,8 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.node.NodeConfigs;
+import io.ottla.broker.tier.TierKeys;
 import io.ottla.storage.object.StoreSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,21 +23,23 @@ class BucketSettingsTest {
         "aws.credentials.file, '', /etc/keys"
     })
     void aWrongValueIsNamed(String key, String right, String wrong) {
-        assertThat(with(key, right).tier()).isPresent();
-        assertThatThrownBy(() -> with(key, wrong)).hasMessageContainingAll(TierKeys.STORAGE + key, wrong);
+        assertThat(TierKeys.settingsOf(with(key, right))).isPresent();
+        assertThatThrownBy(() -> with(key, wrong)).hasMessageContainingAll(ObjectStoreKeys.STORAGE + key, wrong);
     }
 
     @Test
     void aSessionTokenReachesTheStore() {
-        NodeConfig settings = NodeConfig.builder()
-                .set(TierKeys.BUCKET, "logs")
-                .set(TierKeys.ACCESS_KEY, "id")
-                .set(TierKeys.SECRET_KEY, "secret")
-                .set(TierKeys.STORAGE + "aws.session.token", "hush")
+        NodeConfig settings = NodeConfigs.builder()
+                .set(ObjectStoreKeys.BUCKET, "logs")
+                .set(ObjectStoreKeys.ACCESS_KEY, "id")
+                .set(ObjectStoreKeys.SECRET_KEY, "secret")
+                .set(ObjectStoreKeys.STORAGE + "aws.session.token", "hush")
                 .build();
 
         assertThat(settings.warnings()).isEmpty();
-        assertThat(((StoreSettings.S3) settings.tier().orElseThrow().store()).keys())
+        assertThat(((StoreSettings.S3)
+                                TierKeys.settingsOf(settings).orElseThrow().store())
+                        .keys())
                 .containsEntry("aws.session.token", "hush");
     }
 
@@ -44,14 +48,14 @@ class BucketSettingsTest {
         assertThat(with("aws.session.token", "hush").warnings())
                 .singleElement()
                 .asString()
-                .contains("aws.session.token is ignored", TierKeys.ACCESS_KEY)
+                .contains("aws.session.token is ignored", ObjectStoreKeys.ACCESS_KEY)
                 .doesNotContain("hush");
     }
 
     private static NodeConfig with(String key, String value) {
-        return NodeConfig.builder()
-                .set(TierKeys.BUCKET, "logs")
-                .set(TierKeys.STORAGE + key, value)
+        return NodeConfigs.builder()
+                .set(ObjectStoreKeys.BUCKET, "logs")
+                .set(ObjectStoreKeys.STORAGE + key, value)
                 .build();
     }
 }

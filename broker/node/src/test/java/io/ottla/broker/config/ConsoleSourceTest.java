@@ -3,6 +3,9 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.console.ConsoleKeys;
+import io.ottla.broker.node.NodeConfigs;
+import io.ottla.broker.schemas.SchemasKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +23,7 @@ class ConsoleSourceTest {
             listeners.append(separator).append(name).append("://localhost:").append(9092 + index);
             map.append(separator).append(name).append(':').append(protocols[index]);
         }
-        return NodeConfig.builder()
+        return NodeConfigs.builder()
                 .set("listeners", listeners.toString())
                 .set("listener.security.protocol.map", map.toString())
                 .set("inter.broker.listener.name", "A")
@@ -41,7 +44,7 @@ class ConsoleSourceTest {
         SASL_SSL,SASL_SSL,PLAINTEXT          | B
         """)
     void theConsoleUsesTheStrictestListener(String protocols, String name) {
-        assertThat(settings(protocols.split(",")).build().consoleSource().name())
+        assertThat(ConsoleKeys.source(settings(protocols.split(",")).build()).name())
                 .isEqualTo(name);
     }
 
@@ -50,7 +53,7 @@ class ConsoleSourceTest {
         NodeConfig settings = settings("SASL_SSL", "SASL_PLAINTEXT", "PLAINTEXT")
                 .set("listener.name.a.ssl.client.auth", "required")
                 .build();
-        assertThat(settings.consoleSource().name()).isEqualTo("B");
+        assertThat(ConsoleKeys.source(settings).name()).isEqualTo("B");
     }
 
     @ParameterizedTest
@@ -65,7 +68,7 @@ class ConsoleSourceTest {
         NodeConfig settings =
                 settings(protocols.split(",")).set(key, "required").build();
 
-        assertThat(settings.consoleSource().name()).isEqualTo(name);
+        assertThat(ConsoleKeys.source(settings).name()).isEqualTo(name);
     }
 
     private static NodeConfig.Builder withTokensAtA(String... protocols) {
@@ -80,7 +83,7 @@ class ConsoleSourceTest {
     @ParameterizedTest
     @CsvSource({"PLAINTEXT, A", "SSL, A", "SASL_PLAINTEXT, B"})
     void tokensComeAfterPasswordsAndBeforeNoLogin(String ofB, String name) {
-        assertThat(withTokensAtA("SASL_SSL", ofB).build().consoleSource().name())
+        assertThat(ConsoleKeys.source(withTokensAtA("SASL_SSL", ofB).build()).name())
                 .isEqualTo(name);
     }
 
@@ -90,8 +93,8 @@ class ConsoleSourceTest {
                 .set("ottla.console.logins.listener", "a")
                 .build();
 
-        assertThat(settings.consoleSource().name()).isEqualTo("A");
-        assertThat(settings.schemasSource().name()).isEqualTo("B");
+        assertThat(ConsoleKeys.source(settings).name()).isEqualTo("A");
+        assertThat(SchemasKeys.source(settings).name()).isEqualTo("B");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.node.NodeConfigs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,7 +45,7 @@ class ForeignClassesTest {
 
     @Test
     void aPluginExcusesOnlyUnknownKeysOfItsOwnKind() {
-        NodeConfig.Builder settings = NodeConfig.builder()
+        NodeConfig.Builder settings = NodeConfigs.builder()
                 .set("create.topic.policy.class.name", "java.lang.Object")
                 .set("create.topic.policy.limit", "3");
         assertThat(settings.build().warnings())
@@ -53,7 +54,7 @@ class ForeignClassesTest {
     }
 
     private static NodeConfig.Builder withLogins() {
-        return NodeConfig.builder()
+        return NodeConfigs.builder()
                 .set("listeners", "PLAINTEXT://localhost:1,SASL_PLAINTEXT://localhost:2")
                 .set("sasl.enabled.mechanisms", "SCRAM-SHA-256");
     }

@@ -2,13 +2,14 @@ package io.ottla.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.controller.raft.RaftTimeouts;
 import org.junit.jupiter.api.Test;
 
 class FoundingTimeoutTest {
     @Test
     void theLongestTimeoutReachesTheQuorum() {
-        NodeConfig settings = NodeConfig.builder()
+        NodeConfig settings = NodeConfigs.builder()
                 .set(RaftTimeouts.FOUNDING_KEY, String.valueOf(Long.MAX_VALUE))
                 .build();
 

@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.node.NodeConfigs;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,7 +14,7 @@ class GroupsSettingsTest {
     private static final String KEY = "ottla.oauthbearer.groups.claim.name";
 
     private static NodeConfig.Builder settings() {
-        return NodeConfig.builder()
+        return NodeConfigs.builder()
                 .set("listeners", "EXT://localhost:0")
                 .set("listener.security.protocol.map", "EXT:SASL_PLAINTEXT")
                 .set("inter.broker.listener.name", "EXT")

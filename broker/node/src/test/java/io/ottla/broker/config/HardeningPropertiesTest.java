@@ -7,6 +7,7 @@ import static io.ottla.broker.security.hardening.HardeningProperty.OAUTH_URLS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.broker.security.hardening.HardeningProperty;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -149,7 +150,7 @@ class HardeningPropertiesTest {
     }
 
     private NodeConfig node(Map<String, String> keys) {
-        return NodeConfig.builder(keys)
+        return NodeConfigs.builder(keys)
                 .environment(Map.of("N", "3"))
                 .data(folder)
                 .build();

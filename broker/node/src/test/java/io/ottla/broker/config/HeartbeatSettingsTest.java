@@ -2,6 +2,7 @@ package io.ottla.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.node.NodeConfigs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,7 +17,7 @@ class HeartbeatSettingsTest {
         "broker.session.timeout.ms, 9000, 2000, false"
     })
     void givenValuesHoldInACluster(String key, String value, int intervalMs, boolean isShort) {
-        NodeConfig settings = NodeConfig.builder()
+        NodeConfig settings = NodeConfigs.builder()
                 .set("listeners", "PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093")
                 .set("controller.quorum.voters", "1@localhost:9093,2@localhost:9193")
                 .set(key, value)
@@ -27,6 +28,6 @@ class HeartbeatSettingsTest {
 
     @Test
     void aSingleNodeKeepsKafkasInterval() {
-        assertThat(HeartbeatSettings.of(NodeConfig.builder().build())).isEqualTo(new HeartbeatSettings(2_000, false));
+        assertThat(HeartbeatSettings.of(NodeConfigs.builder().build())).isEqualTo(new HeartbeatSettings(2_000, false));
     }
 }

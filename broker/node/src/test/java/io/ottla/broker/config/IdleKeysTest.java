@@ -2,6 +2,7 @@ package io.ottla.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.node.NodeConfigs;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,7 +16,7 @@ class IdleKeysTest {
 
     /** @param pairs keys with their values, separated by blanks. A tilde stands for {@code rsm.config.} */
     private static List<String> warnings(String pairs) {
-        NodeConfig.Builder builder = NodeConfig.builder();
+        NodeConfig.Builder builder = NodeConfigs.builder();
         for (String pair : pairs.replace("~", "rsm.config.").split(" ", -1)) {
             String[] parts = pair.split("=", 2);
             builder.set(parts[0], parts[1]);
@@ -73,7 +74,7 @@ class IdleKeysTest {
         assertThat(warnings(LOGIN + variable))
                 .singleElement()
                 .asString()
-                .contains(TierKeys.ACCESS_KEY, "config.providers")
+                .contains(ObjectStoreKeys.ACCESS_KEY, "config.providers")
                 .doesNotContain("HUSH");
         assertThat(warnings("broker.rack=" + variable))
                 .singleElement()

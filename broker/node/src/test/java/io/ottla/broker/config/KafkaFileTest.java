@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.ottla.broker.node.NodeConfigs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ class KafkaFileTest {
     @Test
     void kafkasFileIsAcceptedUnchanged() throws IOException {
         Path file = Files.writeString(folder.resolve("server.properties"), FILE);
-        NodeConfig settings = NodeConfig.builder(PropertiesFile.read(file)).build();
+        NodeConfig settings = NodeConfigs.builder(PropertiesFile.read(file)).build();
 
         assertThat(settings.warnings()).isEmpty();
         assertThat(settings.node().nodeId()).isEqualTo(7);

@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.node.NodeConfigs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -174,7 +175,7 @@ class KafkaVariablesTest {
         GivenKeys keys = KafkaVariables.read(
                 Map.of("KAFKA_ADVERTISED_LISTENERS", "PLAINTEXT://kafka:29092,PLAINTEXT_HOST://localhost:9092"));
 
-        assertThat(NodeConfig.builder(keys).build().network().listeners())
+        assertThat(NodeConfigs.builder(keys).build().network().listeners())
                 .extracting(Listener::securityProtocol)
                 .containsExactly(SecurityProtocol.PLAINTEXT, SecurityProtocol.PLAINTEXT);
     }

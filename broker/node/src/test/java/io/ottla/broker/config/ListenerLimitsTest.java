@@ -3,13 +3,14 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.net.ServerSettings;
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.controller.configdef.BrokerConfigs;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the settings can limit the connections to one listener, or from one address. */
 class ListenerLimitsTest {
-    private final BrokerConfigs file = NodeConfig.builder()
+    private final BrokerConfigs file = NodeConfigs.builder()
             .set("listener.name.inside.max.connections", "5")
             .set("listener.name.outside.max.connections", "6")
             .set("listener.name.outside.max.connection.creation.rate", "7")
@@ -30,7 +31,7 @@ class ListenerLimitsTest {
 
     @Test
     void aLimitForAnAddressMayBeAnyNumber() {
-        BrokerConfigs configs = NodeConfig.builder()
+        BrokerConfigs configs = NodeConfigs.builder()
                 .set("max.connections.per.ip.overrides", "10.0.0.7:2147483647, [::1]:5")
                 .build()
                 .configs();

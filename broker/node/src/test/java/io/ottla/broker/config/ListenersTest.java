@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.node.NodeConfigs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,7 +132,7 @@ class ListenersTest {
     }
 
     private static NetworkSettings network(Map<String, String> properties) {
-        return NodeConfig.builder(properties).build().network();
+        return NodeConfigs.builder(properties).build().network();
     }
 
     private static void refused(Map<String, String> properties, String allowed) {

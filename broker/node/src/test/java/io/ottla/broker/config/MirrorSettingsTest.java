@@ -3,6 +3,8 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.mirror.MirrorSettings;
+import io.ottla.broker.node.NodeConfigs;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -13,7 +15,7 @@ class MirrorSettingsTest {
     private static final String OLD = "ottla.mirror.old.";
 
     private static NodeConfig read(Map<String, String> keys) {
-        return NodeConfig.builder(keys).set("log.dirs", "/data").build();
+        return NodeConfigs.builder(keys).set("log.dirs", "/data").build();
     }
 
     @Test
@@ -38,7 +40,7 @@ class MirrorSettingsTest {
 
     @Test
     void aNameMeansTheSameInCapitals() {
-        NodeConfig settings = NodeConfig.builder(KafkaVariables.read(
+        NodeConfig settings = NodeConfigs.builder(KafkaVariables.read(
                         Map.of("KAFKA_OTTLA_MIRROR_DC___1_BOOTSTRAP_SERVERS", "one:9092", "KAFKA_LOG_DIRS", "/data")))
                 .set("ottla.mirror.DC-1.security.protocol", "SSL")
                 .set("ottla.mirror.Dc-1.client.id", "pasted")
@@ -57,7 +59,7 @@ class MirrorSettingsTest {
     void aSourceNeedsANameWithoutDots(String variable) {
         GivenKeys keys = KafkaVariables.read(Map.of(variable, "one:9092", "KAFKA_LOG_DIRS", "/data"));
 
-        assertThatThrownBy(() -> NodeConfig.builder(keys).build())
+        assertThatThrownBy(() -> NodeConfigs.builder(keys).build())
                 .hasMessageContainingAll(variable, "___ for a hyphen");
     }
 

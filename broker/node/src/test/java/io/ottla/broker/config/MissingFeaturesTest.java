@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.coordinator.group.consumer.state.ConfiguredTimings;
+import io.ottla.broker.node.NodeConfigs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,7 @@ class MissingFeaturesTest {
         "security.providers, a.B"
     })
     void theStartGoesOnWithAWarning(String key, String value) {
-        assertThat(NodeConfig.builder().set(key, value).build().warnings())
+        assertThat(NodeConfigs.builder().set(key, value).build().warnings())
                 .singleElement()
                 .asString()
                 .startsWith(key);
@@ -39,7 +40,7 @@ class MissingFeaturesTest {
 
     @Test
     void anAssignorWithTwoNamesInTheListCausesAWarning() {
-        NodeConfig settings = NodeConfig.builder()
+        NodeConfig settings = NodeConfigs.builder()
                 .set("group.consumer.assignors", "range,org.apache.kafka.coordinator.group.assignor.RangeAssignor")
                 .build();
 
@@ -52,7 +53,7 @@ class MissingFeaturesTest {
     void aSystemPropertyForAMissingFeatureCausesAWarning(String property) {
         System.setProperty(property, "true");
         try {
-            assertThat(NodeConfig.builder().build().warnings())
+            assertThat(NodeConfigs.builder().build().warnings())
                     .singleElement()
                     .asString()
                     .contains(property);
@@ -63,7 +64,7 @@ class MissingFeaturesTest {
 
     @Test
     void groupsUseTheAssignorsThatAreLeft() {
-        NodeConfig settings = NodeConfig.builder()
+        NodeConfig settings = NodeConfigs.builder()
                 .set("group.consumer.assignors", "a.B, range")
                 .build();
 
@@ -72,7 +73,7 @@ class MissingFeaturesTest {
 
     @Test
     void aConfigProviderThatNoValueUsesNeedsNoClass() {
-        NodeConfig settings = NodeConfig.builder()
+        NodeConfig settings = NodeConfigs.builder()
                 .set("config.providers", "vault")
                 .set("config.providers.vault.class", "a.B")
                 .build();
@@ -82,7 +83,7 @@ class MissingFeaturesTest {
 
     @Test
     void tlsAllowsKafkasOwnFactoryButNoSecurityProviders() {
-        NodeConfig.Builder builder = NodeConfig.builder()
+        NodeConfig.Builder builder = NodeConfigs.builder()
                 .set("listeners", "SSL://:9092")
                 .set("ssl.keystore.location", "keys.p12")
                 .set("ssl.engine.factory.class", "org.apache.kafka.common.security.ssl.DefaultSslEngineFactory");

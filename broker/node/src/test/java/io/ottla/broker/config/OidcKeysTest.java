@@ -3,7 +3,9 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.console.ConsoleKeys;
 import io.ottla.broker.console.oidc.OidcSettings;
+import io.ottla.broker.node.NodeConfigs;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -24,19 +26,19 @@ class OidcKeysTest {
             "ottla.console.oidc.client.secret", "hunter2"));
 
     private NodeConfig build() {
-        NodeConfig.Builder settings = NodeConfig.builder().temporaryData();
+        NodeConfig.Builder settings = NodeConfigs.builder().temporaryData();
         keys.forEach(settings::set);
         return settings.build();
     }
 
     @Test
     void theIssuerIsThatOfTheListener() {
-        assertThat(build().consoleSignOn().orElseThrow().issuer()).hasToString("https://login.test/realm");
+        assertThat(ConsoleKeys.signOn(build()).orElseThrow().issuer()).hasToString("https://login.test/realm");
     }
 
     @Test
     void theClientSecretIsASecret() {
-        assertThat(build().consoleSignOn().toString()).doesNotContain("hunter2");
+        assertThat(ConsoleKeys.signOn(build()).toString()).doesNotContain("hunter2");
         assertThat(Secrets.mayHave(OidcSettings.CLIENT_SECRET)).isTrue();
         assertThat(Secrets.keyWithin("console ottla.console.oidc.client.secret=hunter2"))
                 .hasValue(OidcSettings.CLIENT_SECRET);

@@ -3,6 +3,8 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.console.ConsoleKeys;
+import io.ottla.broker.node.NodeConfigs;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the settings that stop the start because they let in more clients than they seem to. */
 class OpenDoorsTest {
     private static NodeConfig.Builder node() {
-        return NodeConfig.builder().data(Path.of("unused"));
+        return NodeConfigs.builder().data(Path.of("unused"));
     }
 
     private static NodeConfig.Builder withTls(String clientAuth) {
@@ -76,7 +78,8 @@ class OpenDoorsTest {
     @ParameterizedTest
     @ValueSource(strings = {":9405", "localhost:9405", "127.0.0.2:9405", "[::1]:9405"})
     void aConsoleForThisMachineNeedsNoLogins(String address) {
-        assertThat(node().set("ottla.console.listener", address).build().consoleListener())
+        assertThat(ConsoleKeys.address(
+                        node().set("ottla.console.listener", address).build()))
                 .isPresent();
     }
 }

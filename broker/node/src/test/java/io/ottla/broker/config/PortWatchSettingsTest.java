@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.node.NodeConfigs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,13 +14,13 @@ class PortWatchSettingsTest {
 
     @Test
     void aBrokerWatchesItsOwnListenerBetweenBrokers() {
-        assertThat(PortWatchSettings.of(NodeConfig.builder().build()))
+        assertThat(PortWatchSettings.of(NodeConfigs.builder().build()))
                 .isEqualTo(new PortWatchSettings(true, "PLAINTEXT"));
     }
 
     @Test
     void aControllerKnowsThatListenerOnlyFromItsSettings() {
-        NodeConfig.Builder controller = NodeConfig.builder()
+        NodeConfig.Builder controller = NodeConfigs.builder()
                 .set("process.roles", "controller")
                 .set("listeners", "CONTROLLER://localhost:9093")
                 .set("controller.quorum.voters", "1@localhost:9093");
@@ -32,14 +33,14 @@ class PortWatchSettingsTest {
     @ParameterizedTest
     @ValueSource(strings = {"false", "FALSE "})
     void theWatchesCanBeTurnedOff(String value) {
-        NodeConfig settings = NodeConfig.builder().set(KEY, value).build();
+        NodeConfig settings = NodeConfigs.builder().set(KEY, value).build();
 
         assertThat(PortWatchSettings.of(settings).isEnabled()).isFalse();
     }
 
     @Test
     void anotherValueIsRefusedByName() {
-        assertThatThrownBy(() -> NodeConfig.builder().set(KEY, "never").build())
+        assertThatThrownBy(() -> NodeConfigs.builder().set(KEY, "never").build())
                 .hasMessageContainingAll(KEY, "true or false");
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.broker.security.sasl.SaslMechanism;
 import io.ottla.controller.access.AccessKeys;
 import io.ottla.controller.access.AccessPolicy;
@@ -30,7 +31,7 @@ class ProtectingKeysTest {
                 sasl.enabled.mechanisms=SCRAM-SHA-256
                 authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
                 """ + String.join("\n", lines));
-        return NodeConfig.builder(PropertiesFile.read(file)).build();
+        return NodeConfigs.builder(PropertiesFile.read(file)).build();
     }
 
     @ParameterizedTest
@@ -124,7 +125,7 @@ class ProtectingKeysTest {
 
     @Test
     void kafkasDefaultForResourcesWithoutAclsNeedsNoAuthorizer() {
-        NodeConfig settings = NodeConfig.builder()
+        NodeConfig settings = NodeConfigs.builder()
                 .set("allow.everyone.if.no.acl.found", "false")
                 .build();
 

@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.node.NodeConfigs;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class QuorumSettingsTest {
         for (int i = 0; i < keysAndValues.length; i += 2) {
             properties.put(keysAndValues[i], keysAndValues[i + 1]);
         }
-        return NodeConfig.builder(properties).build();
+        return NodeConfigs.builder(properties).build();
     }
 
     /** This node's controller listener has port 9093. */

@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.node.NodeConfigs;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,7 +13,7 @@ class RackKeysTest {
     private Path folder;
 
     private NodeConfig with(String key, String value) {
-        return NodeConfig.builder()
+        return NodeConfigs.builder()
                 .set("log.dir", folder.toString())
                 .set(key, value)
                 .build();

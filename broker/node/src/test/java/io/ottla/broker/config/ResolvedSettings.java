@@ -1,14 +1,19 @@
 package io.ottla.broker.config;
 
+import io.ottla.broker.console.ConsoleKeys;
 import io.ottla.broker.coordinator.group.consumer.state.ConfiguredTimings;
 import io.ottla.broker.coordinator.group.part.GroupTiming;
 import io.ottla.broker.coordinator.share.ShareCoordinatorSettings;
 import io.ottla.broker.data.follow.FollowSettings;
 import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.data.share.flight.ShareLimits;
+import io.ottla.broker.metrics.prometheus.MetricsKeys;
 import io.ottla.broker.net.dispatch.quota.MutationQuotas;
 import io.ottla.broker.net.dispatch.quota.QuotaWindow;
+import io.ottla.broker.schemas.SchemasKeys;
+import io.ottla.broker.status.StatusKeys;
 import io.ottla.broker.tier.Lane;
+import io.ottla.broker.tier.TierKeys;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigKey;
@@ -42,7 +47,7 @@ final class ResolvedSettings {
                 settings.transactions(),
                 settings.transactionGuards(),
                 settings.tls(configs),
-                settings.tier(),
+                TierKeys.settingsOf(settings),
                 ofOttlasKeys(settings),
                 HeartbeatSettings.of(settings),
                 FollowSettings.of(1, configs.values()),
@@ -88,13 +93,13 @@ final class ResolvedSettings {
 
     private static List<String> ofOttlasKeys(NodeConfig settings) {
         return FieldValues.of(
-                settings.metricsListener(),
-                settings.metricsSeriesMax(),
-                settings.accountsTraffic(),
-                settings.consoleListener(),
-                settings.consoleWrites(),
-                settings.consoleSignOn(),
-                settings.schemasListener(),
+                MetricsKeys.address(settings),
+                MetricsKeys.seriesMax(settings),
+                StatusKeys.accountsTraffic(settings),
+                ConsoleKeys.address(settings),
+                ConsoleKeys.writes(settings),
+                ConsoleKeys.signOn(settings),
+                SchemasKeys.address(settings),
                 settings.compressionCheck(),
                 settings.scrubIntervalMs(),
                 settings.tombstoneHoldMs(),

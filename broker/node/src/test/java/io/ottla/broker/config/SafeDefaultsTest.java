@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.node.NodeConfigs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,20 +19,20 @@ class SafeDefaultsTest {
 
     @Test
     void aNodeHasOttlasDefaultsUnlessItsSettingsHaveTheKey() {
-        assertThat(keysOf(NodeConfig.builder())).containsEntry(FLUSH, "true");
-        assertThat(keysOf(NodeConfig.builder().set(FLUSH, "false"))).containsEntry(FLUSH, "false");
+        assertThat(keysOf(NodeConfigs.builder())).containsEntry(FLUSH, "true");
+        assertThat(keysOf(NodeConfigs.builder().set(FLUSH, "false"))).containsEntry(FLUSH, "false");
     }
 
     @Test
     void theSwitchLeavesThemAllOut() {
-        assertThat(keysOf(NodeConfig.builder().set("ottla.defaults", "kafka")).keySet())
+        assertThat(keysOf(NodeConfigs.builder().set("ottla.defaults", "kafka")).keySet())
                 .doesNotContainAnyElementsOf(keysOfTable());
     }
 
     @Test
     void aBrokerOnTemporaryDataHasKafkasUnlessItAsks() {
-        assertThat(keysOf(NodeConfig.builder().temporaryData())).doesNotContainKey(FLUSH);
-        assertThat(keysOf(NodeConfig.builder().temporaryData().set("ottla.defaults", "ottla")))
+        assertThat(keysOf(NodeConfigs.builder().temporaryData())).doesNotContainKey(FLUSH);
+        assertThat(keysOf(NodeConfigs.builder().temporaryData().set("ottla.defaults", "ottla")))
                 .containsEntry(FLUSH, "true");
     }
 
@@ -50,7 +51,7 @@ class SafeDefaultsTest {
 
     @Test
     void anUnknownChoiceStopsTheStart() {
-        assertThatThrownBy(NodeConfig.builder().set("ottla.defaults", "kafak")::build)
+        assertThatThrownBy(NodeConfigs.builder().set("ottla.defaults", "kafak")::build)
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContainingAll("ottla.defaults", "kafak", "ottla or kafka");
     }

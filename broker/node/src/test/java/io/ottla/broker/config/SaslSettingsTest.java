@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.broker.security.oauth.IssuerTls;
 import io.ottla.broker.security.oauth.JwtRules;
 import io.ottla.broker.security.oauth.TokenSettings;
@@ -232,7 +233,7 @@ class SaslSettingsTest {
     }
 
     private static NodeConfig settings(Map<String, String> keys) {
-        NodeConfig.Builder builder = NodeConfig.builder()
+        NodeConfig.Builder builder = NodeConfigs.builder()
                 .set("listeners", "EXT://localhost:0")
                 .set("listener.security.protocol.map", "EXT:SASL_PLAINTEXT")
                 .set("inter.broker.listener.name", "EXT");

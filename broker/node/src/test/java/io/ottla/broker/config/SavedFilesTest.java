@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.node.NodeConfigs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -198,14 +199,14 @@ class SavedFilesTest {
         """)
     void invalidValuesAreRefusedWithTheirLine(String line, String why) {
         assertThatThrownBy(() ->
-                        NodeConfig.builder(read("# one\n\n" + line + "\n")).build())
+                        NodeConfigs.builder(read("# one\n\n" + line + "\n")).build())
                 .isInstanceOf(SettingsException.class)
                 .hasMessage(folder.resolve("my.properties") + ", line 3: " + why);
     }
 
     @Test
     void unknownKeysAreReportedWithTheirLine() throws IOException {
-        assertThat(NodeConfig.builder(read("\nLog.Retention.Hour=1\n")).build().warnings())
+        assertThat(NodeConfigs.builder(read("\nLog.Retention.Hour=1\n")).build().warnings())
                 .containsExactly("unknown key Log.Retention.Hour (" + folder.resolve("my.properties")
                         + ", line 2) is ignored; did you mean log.retention.hours?");
     }

@@ -2,6 +2,8 @@ package io.ottla.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.node.NodeConfigs;
+import io.ottla.broker.schemas.SchemasKeys;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -10,7 +12,7 @@ class SchemasSourceTest {
 
     /** Other brokers connect to A. */
     private static NodeConfig.Builder settings(String ofA, String ofB, String withCertificates) {
-        return NodeConfig.builder()
+        return NodeConfigs.builder()
                 .set("listeners", "A://localhost:19092,B://localhost:19093")
                 .set("listener.security.protocol.map", "A:" + ofA + ",B:" + ofB)
                 .set("inter.broker.listener.name", "A")
@@ -29,14 +31,16 @@ class SchemasSourceTest {
         "SSL, SSL, a, B"
     })
     void itIsTheStrictestAndRatherNotThatOfTheBrokers(String ofA, String ofB, String withCertificates, String name) {
-        assertThat(settings(ofA, ofB, withCertificates).build().schemasSource().name())
+        assertThat(SchemasKeys.source(settings(ofA, ofB, withCertificates).build())
+                        .name())
                 .isEqualTo(name);
     }
 
     @ParameterizedTest
     @CsvSource({"PLAINTEXT, SSL, b", "SSL, PLAINTEXT, a", "SSL, SSL, b"})
     void theRegistryIsNoWayAroundTheCertificatesOfClients(String ofA, String ofB, String withCertificates) {
-        assertThat(settings(ofA, ofB, withCertificates).build().schemasSource().name())
+        assertThat(SchemasKeys.source(settings(ofA, ofB, withCertificates).build())
+                        .name())
                 .isEqualToIgnoringCase(withCertificates);
     }
 }

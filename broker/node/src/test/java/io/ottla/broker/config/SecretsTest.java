@@ -2,6 +2,8 @@ package io.ottla.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.node.NodeConfigs;
+import io.ottla.broker.tier.TierKeys;
 import io.ottla.controller.configdef.ConfigDescriptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,9 +41,10 @@ class SecretsTest {
     private static String shown(Supplier<GivenKeys> source) {
         try {
             GivenKeys given = source.get();
-            NodeConfig settings = NodeConfig.builder(given).build();
-            return given + " " + settings + " " + settings.tier()
-                    + new ConfigDescriptions(settings.configs()).ofBroker() + TrialStart.ofFile(given);
+            NodeConfig settings = NodeConfigs.builder(given).build();
+            return given + " " + settings + " " + TierKeys.settingsOf(settings)
+                    + new ConfigDescriptions(settings.configs()).ofBroker()
+                    + TrialStart.ofFile(given, NodeConfigs.featureKeys());
         } catch (SettingsException e) {
             return e.getMessage();
         }
@@ -51,7 +54,10 @@ class SecretsTest {
     @ValueSource(strings = {"'x7-hush", "\"hush\"", "hush;", "hush,,", "\"hush\" a"})
     void secretsStayAsTheyAre(String secret) {
         for (String key : List.of(
-                TierKeys.ACCESS_KEY, TierKeys.SECRET_KEY, TierKeys.SESSION_TOKEN, "delegation.token.secret.key")) {
+                ObjectStoreKeys.ACCESS_KEY,
+                ObjectStoreKeys.SECRET_KEY,
+                ObjectStoreKeys.SESSION_TOKEN,
+                "delegation.token.secret.key")) {
             String variable = "KAFKA_" + key.toUpperCase(Locale.ROOT).replace('.', '_');
 
             assertThat(file(key + "=" + secret).values()).isEqualTo(Map.of(key, secret));
@@ -62,13 +68,13 @@ class SecretsTest {
 
     @Test
     void quotesAroundAKeyOfTheStoreGetAWarning() {
-        GivenKeys given =
-                file(TierKeys.BUCKET + "=b\n" + TierKeys.ACCESS_KEY + "=a\n" + TierKeys.SECRET_KEY + "='hush'");
+        GivenKeys given = file(ObjectStoreKeys.BUCKET + "=b\n" + ObjectStoreKeys.ACCESS_KEY + "=a\n"
+                + ObjectStoreKeys.SECRET_KEY + "='hush'");
 
-        assertThat(NodeConfig.builder(given).build().warnings())
+        assertThat(NodeConfigs.builder(given).build().warnings())
                 .singleElement()
                 .asString()
-                .contains(TierKeys.SECRET_KEY, "quotes")
+                .contains(ObjectStoreKeys.SECRET_KEY, "quotes")
                 .doesNotContain("hush");
     }
 
@@ -127,15 +133,15 @@ class SecretsTest {
     @ParameterizedTest
     @ValueSource(strings = {":", ": ", " "})
     void aSecretAfterTheSeparatorOfAFileIsNoPartOfAKey(String separator) {
-        assertThat(shown(() -> GivenKeys.of(Map.of(TierKeys.SECRET_KEY + separator + "hush", ""))))
-                .contains(TierKeys.SECRET_KEY)
+        assertThat(shown(() -> GivenKeys.of(Map.of(ObjectStoreKeys.SECRET_KEY + separator + "hush", ""))))
+                .contains(ObjectStoreKeys.SECRET_KEY)
                 .doesNotContain("hush");
     }
 
     @Test
     void aMisspeltSecretKeyIsNamedWithoutItsValue() {
         assertThat(shown(() -> file("rsm.config.storage.aws.secret.acess.key='hush")))
-                .contains("did you mean " + TierKeys.SECRET_KEY)
+                .contains("did you mean " + ObjectStoreKeys.SECRET_KEY)
                 .doesNotContain("hush");
     }
 

@@ -2,10 +2,13 @@ package io.ottla.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.console.ConsoleKeys;
 import io.ottla.broker.coordinator.guard.GuardSettings;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinatorSettings;
 import io.ottla.broker.coordinator.transaction.TransactionSettings;
+import io.ottla.broker.metrics.prometheus.MetricsKeys;
 import io.ottla.broker.net.ServerSettings;
+import io.ottla.broker.node.NodeConfigs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +23,7 @@ class SettingsDefaultsTest {
 
     @Test
     void withoutAFileTheDefaultsSuitASingleNode() {
-        NodeConfig settings = NodeConfig.builder().build();
+        NodeConfig settings = NodeConfigs.builder().build();
         assertThat(settings.node())
                 .isEqualTo(new NodeSettings(
                         1,
@@ -43,7 +46,7 @@ class SettingsDefaultsTest {
     /** A settings file made from a template may contain the line {@code broker.rack=}. */
     @Test
     void blankTextsCountAsUnset() {
-        NodeConfig settings = NodeConfig.builder()
+        NodeConfig settings = NodeConfigs.builder()
                 .set("metadata.log.dir", "")
                 .set("inter.broker.listener.name", " ")
                 .set("broker.rack", "")
@@ -56,33 +59,33 @@ class SettingsDefaultsTest {
 
     @Test
     void ottlasOwnKeysAreKnown() {
-        NodeConfig settings = NodeConfig.builder()
+        NodeConfig settings = NodeConfigs.builder()
                 .set("ottla.disk.reserve.bytes", "1000")
                 .set("ottla.metrics.listener", ":9404")
                 .set("ottla.console.listener", ":9405")
                 .build();
         assertThat(settings.warnings()).isEmpty();
-        assertThat(settings.metricsListener()).contains(new Endpoint("", 9404));
-        assertThat(NodeConfig.builder().build().metricsListener()).isEmpty();
+        assertThat(MetricsKeys.address(settings)).contains(new Endpoint("", 9404));
+        assertThat(MetricsKeys.address(NodeConfigs.builder().build())).isEmpty();
         // The console can send messages. So without a host, it serves only this machine.
-        assertThat(settings.consoleListener()).contains(new Endpoint("localhost", 9405));
-        assertThat(NodeConfig.builder().build().consoleListener()).isEmpty();
+        assertThat(ConsoleKeys.address(settings)).contains(new Endpoint("localhost", 9405));
+        assertThat(ConsoleKeys.address(NodeConfigs.builder().build())).isEmpty();
         assertThat(settings.storage().reserve().bytesOf(1_000_000)).isEqualTo(1000);
-        assertThat(NodeConfig.builder().build().storage().reserve().bytesOf(3_200))
+        assertThat(NodeConfigs.builder().build().storage().reserve().bytesOf(3_200))
                 .isEqualTo(100);
     }
 
     @Test
     void kafkasBacklogHoldsWhenItIsSet() {
         NodeConfig settings =
-                NodeConfig.builder().set("socket.listen.backlog.size", "50").build();
+                NodeConfigs.builder().set("socket.listen.backlog.size", "50").build();
 
         assertThat(settings.network().server().sockets().backlog()).isEqualTo(50);
     }
 
     @Test
     void anEmptyFileGivesALocalNodeWithKafkasLimits() {
-        NodeConfig settings = NodeConfig.builder(Map.of()).build();
+        NodeConfig settings = NodeConfigs.builder(Map.of()).build();
         assertThat(settings.network().listeners())
                 .containsExactly(new Listener("PLAINTEXT", "localhost", 9092, Security.PLAIN, Optional.empty()));
         assertThat(settings.storage().logDirs()).containsExactly(Path.of("data").toAbsolutePath());
@@ -106,9 +109,9 @@ class SettingsDefaultsTest {
     @Test
     void embeddedSettingsHaveAFreePortAndATemporaryFolder() throws IOException {
         NodeConfig one =
-                NodeConfig.builder().listen("localhost", 0).temporaryData().build();
+                NodeConfigs.builder().listen("localhost", 0).temporaryData().build();
         NodeConfig other =
-                NodeConfig.builder().listen("localhost", 0).temporaryData().build();
+                NodeConfigs.builder().listen("localhost", 0).temporaryData().build();
         try {
             assertThat(one.network().listeners().getFirst().port()).isZero();
             assertThat(one.storage().deleteOnClose()).isTrue();
@@ -123,7 +126,7 @@ class SettingsDefaultsTest {
 
     @Test
     void laterValuesReplaceEarlierOnes() {
-        NodeConfig settings = NodeConfig.builder(
+        NodeConfig settings = NodeConfigs.builder(
                         Map.of("log.dirs", "/a,/b", "advertised.listeners", "PLAINTEXT://far:1"))
                 .listen("::1", 9192)
                 .data(Path.of("/c"))

@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.node.NodeConfigs;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,6 @@ class ShardCountTest {
     }
 
     private static NodeConfig with(String shards) {
-        return NodeConfig.builder().set("ottla.shards", shards).build();
+        return NodeConfigs.builder().set("ottla.shards", shards).build();
     }
 }

@@ -3,6 +3,8 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.node.NodeConfigs;
+import io.ottla.broker.tier.TierKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TierSettingsTest {
     /** @param pairs keys below {@code rsm.config.} with their values, separated by blanks */
     private static NodeConfig.Builder with(String pairs) {
-        NodeConfig.Builder builder = NodeConfig.builder();
+        NodeConfig.Builder builder = NodeConfigs.builder();
         for (String pair : pairs.split(" ", -1)) {
             String[] parts = pair.split("=", 2);
             builder.set("rsm.config." + parts[0], parts[1]);
@@ -26,19 +28,20 @@ class TierSettingsTest {
                         .build();
 
         assertThat(settings.warnings()).isEmpty();
-        assertThat(settings.tier().orElseThrow().toString())
+        assertThat(TierKeys.settingsOf(settings).orElseThrow().toString())
                 .contains("the bucket b")
                 .doesNotContain("hush");
     }
 
     @Test
     void aStoreStaysOffIfTheFileSaysSoOrIsKafkas() {
-        assertThat(with("storage.root=/b").set(TierKeys.ENABLE, "false").build().tier())
+        assertThat(TierKeys.settingsOf(with("storage.root=/b")
+                        .set(ObjectStoreKeys.ENABLE, "false")
+                        .build()))
                 .isEmpty();
-        assertThat(with("storage.root=/b")
-                        .set(TierKeys.PLUGIN, "a.Plugin")
-                        .build()
-                        .tier())
+        assertThat(TierKeys.settingsOf(with("storage.root=/b")
+                        .set(ObjectStoreKeys.PLUGIN, "a.Plugin")
+                        .build()))
                 .isEmpty();
     }
 
@@ -53,10 +56,10 @@ class TierSettingsTest {
     @Test
     void theFileOfKafkasQuickStartIsRefusedWithTheKeyForAFolder() {
         NodeConfig.Builder file = with("dir=/b")
-                .set(TierKeys.ENABLE, "true")
-                .set(TierKeys.PLUGIN, "org.apache.kafka.server.log.remote.storage.LocalTieredStorage");
+                .set(ObjectStoreKeys.ENABLE, "true")
+                .set(ObjectStoreKeys.PLUGIN, "org.apache.kafka.server.log.remote.storage.LocalTieredStorage");
 
-        assertThatThrownBy(file::build).hasMessageContainingAll("remove this key", TierKeys.ROOT);
+        assertThatThrownBy(file::build).hasMessageContainingAll("remove this key", ObjectStoreKeys.ROOT);
     }
 
     @ParameterizedTest
@@ -82,7 +85,7 @@ class TierSettingsTest {
             storage.s3.bucket.name=b storage.s3.endpoint.url=http://a:hush@localhost | without a user
             """)
     void aWrongSettingStopsTheStart(String pairs, String hint) {
-        assertThatThrownBy(with(pairs).set(TierKeys.ENABLE, "true")::build)
+        assertThatThrownBy(with(pairs).set(ObjectStoreKeys.ENABLE, "true")::build)
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContaining(hint)
                 .hasMessageNotContaining("hush");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.net.tls.TlsSettings.ClientAuth;
+import io.ottla.broker.node.NodeConfigs;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,7 @@ class TlsSettingsTest {
     }
 
     private static TlsSettings tls(Map<String, String> properties) {
-        NodeConfig.Builder builder = NodeConfig.builder().temporaryData();
+        NodeConfig.Builder builder = NodeConfigs.builder().temporaryData();
         properties.forEach(builder::set);
         NodeConfig settings = builder.build();
         return settings.tls(settings.configs()).getFirst();

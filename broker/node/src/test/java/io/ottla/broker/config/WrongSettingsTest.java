@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.node.NodeConfigs;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +44,7 @@ class WrongSettingsTest {
         listener.name.plaintext.max.connections | ten | a whole number, at least 0
         """)
     void theMessageNamesKeyValueAndWhatIsAllowed(String key, String value, String allowed) {
-        assertThatThrownBy(() -> NodeConfig.builder().set(key, value).build())
+        assertThatThrownBy(() -> NodeConfigs.builder().set(key, value).build())
                 .isInstanceOf(SettingsException.class)
                 .hasMessage("wrong value for " + key + ": \"" + value + "\" (allowed: " + allowed + ")");
     }
@@ -51,18 +52,18 @@ class WrongSettingsTest {
     /** Settings for ZooKeeper may have this value, which let it choose an id. */
     @Test
     void aBrokerIdOfMinusOneIsRefused() {
-        assertThatThrownBy(() -> NodeConfig.builder(Map.of("broker.id", "-1")).build())
+        assertThatThrownBy(() -> NodeConfigs.builder(Map.of("broker.id", "-1")).build())
                 .isInstanceOf(SettingsException.class)
                 .hasMessage("wrong value for broker.id: \"-1\" (allowed: a whole number, at least 0)");
     }
 
     @Test
     void secretsAreNotPrinted() {
-        assertThatThrownBy(() -> NodeConfig.builder()
+        assertThatThrownBy(() -> NodeConfigs.builder()
                         .set("sasl.login.refresh.buffer.seconds", "x")
                         .build())
                 .hasMessageContaining("\"x\"");
-        assertThat(NodeConfig.builder()
+        assertThat(NodeConfigs.builder()
                         .set("ssl.key.password", "secret")
                         .build()
                         .toString())
@@ -79,12 +80,12 @@ class WrongSettingsTest {
         replica.fetch.wait.max.ms to prevent unnecessary socket timeouts
         """)
     void contradictingValuesAreRefused(String key, String value, String message) {
-        assertThatThrownBy(() -> NodeConfig.builder().set(key, value).build()).hasMessage(message);
+        assertThatThrownBy(() -> NodeConfigs.builder().set(key, value).build()).hasMessage(message);
     }
 
     @Test
     void eachUnknownKeyCausesAWarning() {
-        NodeConfig settings = NodeConfig.builder()
+        NodeConfig settings = NodeConfigs.builder()
                 .set("log.retention.hour", "1")
                 .set("auto.create.tables", "true")
                 .set("listener.name.plaintext.scram-sha-256.sasl.jaas.config", "x")
@@ -105,7 +106,7 @@ class WrongSettingsTest {
         "ottla.delivery.delay.ms, set it for each topic"
     })
     void aMisspeltOrMisplacedKeyGetsAdvice(String key, String advice) {
-        assertThat(NodeConfig.builder().set(key, "1").build().warnings())
+        assertThat(NodeConfigs.builder().set(key, "1").build().warnings())
                 .singleElement()
                 .asString()
                 .contains(key, advice);
@@ -116,7 +117,7 @@ class WrongSettingsTest {
      */
     @Test
     void keysThatOnlyKafkaOrConfluentUsesAreIgnoredWithAReason() {
-        NodeConfig settings = NodeConfig.builder()
+        NodeConfig settings = NodeConfigs.builder()
                 .set("zookeeper.connect", "localhost:2181")
                 .set("jmx.port", "9101")
                 .set("confluent.support.metrics.enable", "false")
@@ -138,7 +139,7 @@ class WrongSettingsTest {
     @Test
     void aFolderNameThatTheSystemCannotWriteIsRefused() {
         for (String key : new String[] {"log.dir", "log.dirs", "metadata.log.dir"}) {
-            assertThatThrownBy(() -> NodeConfig.builder().set(key, "a\0b").build())
+            assertThatThrownBy(() -> NodeConfigs.builder().set(key, "a\0b").build())
                     .isInstanceOf(SettingsException.class)
                     .hasMessageStartingWith(
                             "wrong value for " + key + ": \"a\0b\" (allowed: a path that can be written");
@@ -147,7 +148,7 @@ class WrongSettingsTest {
 
     @Test
     void keysWithoutEffectShareOneWarning() {
-        NodeConfig settings = NodeConfig.builder()
+        NodeConfig settings = NodeConfigs.builder()
                 .set("num.io.threads", "16")
                 .set("log.preallocate", "true")
                 .set("background.threads", "10")
@@ -158,7 +159,7 @@ class WrongSettingsTest {
 
     @Test
     void moreThanOneReplicaCausesAWarning() {
-        NodeConfig settings = NodeConfig.builder(
+        NodeConfig settings = NodeConfigs.builder(
                         Map.of("offsets.topic.replication.factor", "3", "default.replication.factor", "2"))
                 .build();
         assertThat(settings.warnings())
@@ -172,7 +173,7 @@ class WrongSettingsTest {
     /** If one heartbeat is lost, the next one comes after the session has ended. The broker is then fenced. */
     @Test
     void aHeartbeatIntervalThatIsTooLongCausesAWarning() {
-        assertThat(NodeConfig.builder()
+        assertThat(NodeConfigs.builder()
                         .set("broker.heartbeat.interval.ms", "5000")
                         .build()
                         .warnings())

@@ -29,7 +29,7 @@ class ClientAddressesTest {
     private Path folder;
 
     private static NodeConfig.Builder listener(String protocol) {
-        return NodeConfig.builder()
+        return NodeConfigs.builder()
                 .set("listeners", "OUT://:9092,CONTROLLER://:9093")
                 .set("listener.security.protocol.map", "CONTROLLER:PLAINTEXT,OUT:" + protocol)
                 .set("ssl.keystore.location", "keys.p12")

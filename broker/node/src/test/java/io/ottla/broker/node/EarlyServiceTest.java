@@ -74,7 +74,7 @@ class EarlyServiceTest {
     }
 
     private RunningBroker start(Machine machine) {
-        NodeConfig settings = NodeConfig.builder()
+        NodeConfig settings = NodeConfigs.builder()
                 .listen("localhost", 0)
                 .set("log.dirs", data.toString())
                 .set("num.partitions", Integer.toString(PARTITIONS))

@@ -79,7 +79,7 @@ class MissingFeatureTest {
     }
 
     private NodeConfig withAllFeatures(int sourcePort) {
-        return NodeConfig.builder()
+        return NodeConfigs.builder()
                 .listen("localhost", 0)
                 .data(folder.resolve("data"))
                 .set("ottla.metrics.listener", "localhost:0")

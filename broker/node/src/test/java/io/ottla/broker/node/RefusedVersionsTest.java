@@ -62,7 +62,7 @@ class RefusedVersionsTest {
             new QuorumInfo(OptionalInt.empty(), 0, OptionalLong.empty(), List.of(), List.of());
 
     private final NodeConfig settings =
-            NodeConfig.builder().listen("localhost", 0).temporaryData().build();
+            NodeConfigs.builder().listen("localhost", 0).temporaryData().build();
     private final DecidingController controller = new DecidingController(settings.configs());
     private final InboundRequests quorum = new InboundRequests(
             Runnable::run,

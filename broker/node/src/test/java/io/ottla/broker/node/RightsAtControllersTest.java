@@ -69,7 +69,7 @@ class RightsAtControllersTest {
     @Test
     void eachApiChecksTheClientsRights() throws Exception {
         NodeConfig settings =
-                NodeConfig.builder().listen("localhost", 0).temporaryData().build();
+                NodeConfigs.builder().listen("localhost", 0).temporaryData().build();
         DecidingController controller = new DecidingController(settings.configs());
         InboundRequests quorum = new InboundRequests(Runnable::run, listener -> null);
 

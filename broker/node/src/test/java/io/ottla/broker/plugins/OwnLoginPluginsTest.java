@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.config.NodeConfig;
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.broker.security.sasl.ClientLogin;
 import java.util.Base64;
 import java.util.List;
@@ -93,7 +94,7 @@ class OwnLoginPluginsTest {
     }
 
     private static NodeConfig.Builder loggingInBy(String mechanism) {
-        return NodeConfig.builder()
+        return NodeConfigs.builder()
                 .set("listeners", "SASL_PLAINTEXT://localhost:1,CONTROLLER://localhost:2")
                 .set("listener.security.protocol.map", "SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT")
                 .set("controller.quorum.voters", "1@localhost:2")

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.broker.config.GivenKeys;
 import io.ottla.broker.config.KafkaVariables;
 import io.ottla.broker.config.NodeConfig;
-import io.ottla.broker.config.ProvisionSettings;
 import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.broker.peer.client.Topics.NewTopic;
 import io.ottla.broker.provision.plan.Declared;
 import java.util.List;
@@ -27,7 +27,7 @@ class DeclaringSettingsTest {
 
     @Test
     void eachPartOfATopicIsOptional() {
-        NodeConfig settings = NodeConfig.builder()
+        NodeConfig settings = NodeConfigs.builder()
                 .set("ottla.provision.topics", "a, b:3,c:::compact,delete,d:2:1:compact,deleted,")
                 .build();
 
@@ -45,7 +45,7 @@ class DeclaringSettingsTest {
         String entries = "a:2:1:compact --config=compression.type=snappy,"
                 + "b:1:1 --config retention.ms=5 --config 'flush.ms=7',"
                 + "c:1:1:compact,delete --config=segment.ms=9";
-        NodeConfig settings = NodeConfig.builder()
+        NodeConfig settings = NodeConfigs.builder()
                 .given(KafkaVariables.read(Map.of("KAFKA_CREATE_TOPICS", entries)))
                 .build();
 
@@ -68,7 +68,7 @@ class DeclaringSettingsTest {
             files  | missing.yaml       | missing.yaml: there is no such file
             """)
     void aWrongKeyStopsTheStart(String key, String value, String reason) {
-        assertThatThrownBy(NodeConfig.builder().set("ottla.provision." + key, value)::build)
+        assertThatThrownBy(NodeConfigs.builder().set("ottla.provision." + key, value)::build)
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContaining(reason);
     }
@@ -82,7 +82,7 @@ class DeclaringSettingsTest {
                 "KAFKA_CREATE_TOPICS_SEPARATOR",
                 separator.equals("\n") ? "$'\\n'" : separator));
 
-        NodeConfig settings = NodeConfig.builder().given(keys).build();
+        NodeConfig settings = NodeConfigs.builder().given(keys).build();
 
         assertThat(keys.tellAnything()).isFalse();
         assertThat(topics(settings))
@@ -93,7 +93,7 @@ class DeclaringSettingsTest {
     @ParameterizedTest
     @CsvSource({"1@localhost:2, 1, 1", "1@localhost:2, 3, 3", "'1@localhost:2,2@localhost:3', 1, 3"})
     void onlyASingleNodeLowersTheReplicas(String voters, String replicasOfOffsets, int replicas) {
-        NodeConfig settings = NodeConfig.builder()
+        NodeConfig settings = NodeConfigs.builder()
                 .given(KafkaVariables.read(Map.of("KAFKA_CREATE_TOPICS", "a:1:3")))
                 .set("listeners", "PLAINTEXT://localhost:1,CONTROLLER://localhost:2")
                 .set("controller.quorum.voters", voters)

@@ -3,6 +3,7 @@ package io.ottla.broker.cli.move;
 import io.ottla.broker.config.SafeDefaults;
 import io.ottla.broker.config.TrialStart;
 import io.ottla.broker.config.UnknownKeys;
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.broker.tier.export.KafkaSegmentTopic;
 import io.ottla.controller.configdef.ConfigDefinitions;
@@ -100,7 +101,7 @@ public final class MoveReport {
         Map<String, String> keys = new TreeMap<>(broker.configs().set());
         // Some keys, such as the throttles, exist only as dynamic keys.
         keys.keySet().removeIf(key -> broker.configs().dynamicKeys().contains(key) && !UnknownKeys.isKnown(key));
-        add(subject, TrialStart.ofDescribed(keys));
+        add(subject, TrialStart.ofDescribed(keys, NodeConfigs.featureKeys()));
         // Only Ottla has this key, and it hides the value.
         if (!keys.containsKey(SafeDefaults.KEY)) {
             newDefaults.addAll(SafeDefaults.inForce(keys));

@@ -2,6 +2,7 @@ package io.ottla.broker.cli.move;
 
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.node.machine.ObjectStores;
+import io.ottla.broker.tier.TierKeys;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.storage.object.ObjectStore;
 import io.ottla.storage.remote.Bucket;
@@ -27,8 +28,8 @@ public record StoreCheck(NodeConfig settings, String clusterId, List<RemotePart>
 
     public List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
-        if (settings.tier().isPresent()) {
-            TierSettings tier = settings.tier().get();
+        if (TierKeys.settingsOf(settings).isPresent()) {
+            TierSettings tier = TierKeys.settingsOf(settings).get();
             try (ObjectStore store = ObjectStores.open(tier.store(), new SecureRandom())) {
                 check(new Bucket(store, new RemoteKeys(tier.keyPrefix())), findings);
             } catch (IOException e) {

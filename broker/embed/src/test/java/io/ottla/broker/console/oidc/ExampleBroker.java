@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsBridge;
+import io.ottla.broker.console.ConsoleKeys;
 import io.ottla.broker.console.request.Query;
 import io.ottla.testkit.Checkout;
 import java.io.IOException;
@@ -115,8 +116,8 @@ final class ExampleBroker implements AutoCloseable {
     String checkRenewals(String name) throws Exception {
         AtomicLong clockMs = new AtomicLong(System.currentTimeMillis());
         SingleSignOn signOn = new SingleSignOn(
-                SettingsBridge.unwrap(settings).consoleSignOn().orElseThrow(),
-                SettingsBridge.unwrap(settings).consoleSource().tokenRules(),
+                ConsoleKeys.signOn(SettingsBridge.unwrap(settings)).orElseThrow(),
+                ConsoleKeys.source(SettingsBridge.unwrap(settings)).tokenRules(),
                 clockMs::get);
         URI page = URI.create("http://" + broker.consoleEndpoint().orElseThrow() + "/");
         SingleSignOn.Begun begun = signOn.begin(page, List.of());

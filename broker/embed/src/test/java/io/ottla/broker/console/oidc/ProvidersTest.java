@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsBridge;
+import io.ottla.broker.console.ConsoleKeys;
 import io.ottla.broker.console.request.Query;
 import io.ottla.broker.net.tls.TestStores;
 import io.ottla.testkit.FreePorts;
@@ -48,8 +49,8 @@ class ProvidersTest {
     private SingleSignOn signOn(Settings.Builder builder) {
         Settings settings = builder.build();
         return new SingleSignOn(
-                SettingsBridge.unwrap(settings).consoleSignOn().orElseThrow(),
-                SettingsBridge.unwrap(settings).consoleSource().tokenRules(),
+                ConsoleKeys.signOn(SettingsBridge.unwrap(settings)).orElseThrow(),
+                ConsoleKeys.source(SettingsBridge.unwrap(settings)).tokenRules(),
                 () -> nowMs);
     }
 
@@ -94,7 +95,10 @@ class ProvidersTest {
                     .set("ottla.console.oidc.issuer", "http://127.0.0.1:" + silent.getLocalPort())
                     .build();
             SingleSignOn signOn = new SingleSignOn(
-                    SettingsBridge.unwrap(settings).consoleSignOn().orElseThrow(), Optional.empty(), () -> nowMs, 100);
+                    ConsoleKeys.signOn(SettingsBridge.unwrap(settings)).orElseThrow(),
+                    Optional.empty(),
+                    () -> nowMs,
+                    100);
 
             assertThatThrownBy(() -> logIn(signOn)).hasMessageContaining("no response within 100 ms");
         }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.KafkaVariables;
-import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsBridge;
 import io.ottla.broker.net.LogLines;
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.broker.security.sasl.SaslMechanism;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
@@ -149,7 +149,7 @@ class RunningNodeTest {
 
     private Ottla startLikeBitnami(String protocol, String user) throws Exception {
         openssl.run("mkdir -p certs && cp ca.pem certs/kafka.truststore.pem");
-        return Ottla.start(SettingsBridge.wrap(NodeConfig.builder(KafkaVariables.read(Map.of(
+        return Ottla.start(SettingsBridge.wrap(NodeConfigs.builder(KafkaVariables.read(Map.of(
                         "KAFKA_MOUNTED_CONF_DIR",
                         openssl.path(""),
                         "KAFKA_CFG_LOG_DIRS",

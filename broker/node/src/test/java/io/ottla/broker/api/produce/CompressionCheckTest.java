@@ -10,6 +10,7 @@ import io.ottla.broker.api.Requests;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.CompressionCheck;
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.testkit.Guarantee;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
@@ -49,7 +50,7 @@ class CompressionCheckTest {
     @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
     @Guarantee("checked-batches")
     void defaultSettingsRefuseBadBatchesAfterManySoundOnes(Compression compression) {
-        requests = new Requests(broker, NodeConfig.builder().build().compressionCheck());
+        requests = new Requests(broker, NodeConfigs.builder().build().compressionCheck());
         ByteBuffer endsEarly = statingTwoRecords(compression, 0, 1);
         endsEarly.limit(endsEarly.limit() - 10).putInt(LENGTH_AT, endsEarly.limit() - RecordBatch.LENGTH_PREFIX_SIZE);
 
@@ -128,12 +129,12 @@ class CompressionCheckTest {
 
     @Test
     void theSettingHasADefaultAndRefusesOtherValues() {
-        assertThat(NodeConfig.builder().build().compressionCheck()).isEqualTo(CompressionCheck.ALL);
+        assertThat(NodeConfigs.builder().build().compressionCheck()).isEqualTo(CompressionCheck.ALL);
         assertThatThrownBy(() -> settings("true")).hasMessageContainingAll("ottla.compression.check", "sample or all");
     }
 
     private static NodeConfig settings(String check) {
-        return NodeConfig.builder().set("ottla.compression.check", check).build();
+        return NodeConfigs.builder().set("ottla.compression.check", check).build();
     }
 
     private boolean isNextChecked() {

@@ -2,7 +2,7 @@ package io.ottla.broker.data.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.config.NodeConfig;
+import io.ottla.broker.node.NodeConfigs;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,7 +24,7 @@ class FollowSettingsTest {
     }
 
     private static int answerBytesMax(String setting, int bytes) {
-        return FollowSettings.answerBytesMax(NodeConfig.builder()
+        return FollowSettings.answerBytesMax(NodeConfigs.builder()
                 .set(setting, String.valueOf(bytes))
                 .build()
                 .configs()

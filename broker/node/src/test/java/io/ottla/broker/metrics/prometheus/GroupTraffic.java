@@ -15,6 +15,7 @@ import io.ottla.broker.coordinator.runtime.CoordinatorReply;
 import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.ConsumerGroupHeartbeatRequest;
 import io.ottla.wire.message.DeleteGroupsRequest;
@@ -41,7 +42,7 @@ final class GroupTraffic {
 
     GroupTraffic() {
         NodeConfig settings =
-                NodeConfig.builder().set("offsets.topic.num.partitions", "1").build();
+                NodeConfigs.builder().set("offsets.topic.num.partitions", "1").build();
         coordinators = new Coordinators<>(
                 new GroupCoordinatorKind(
                         settings.groups(), any -> settings.configs(), new Random(1), (effect, origin) -> {}),

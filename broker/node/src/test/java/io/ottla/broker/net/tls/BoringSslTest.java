@@ -11,6 +11,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.ottla.broker.config.NodeConfig;
+import io.ottla.broker.node.NodeConfigs;
 import java.nio.file.Path;
 import java.security.Security;
 import java.time.Instant;
@@ -47,7 +48,7 @@ class BoringSslTest {
     }
 
     private TlsEndpoint open(String... lines) throws Exception {
-        NodeConfig.Builder builder = NodeConfig.builder()
+        NodeConfig.Builder builder = NodeConfigs.builder()
                 .set("listeners", "SSL://localhost:0")
                 .set("ssl.keystore.type", "PEM")
                 .set("ssl.keystore.location", openssl.path("node.pem"))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.net.LogLines;
+import io.ottla.broker.node.NodeConfigs;
 import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("full")
 @Timeout(120)
 class CertificateRolesTest {
-    private final NodeConfig.Builder node = NodeConfig.builder()
+    private final NodeConfig.Builder node = NodeConfigs.builder()
             .set("listeners", "OUTSIDE://:1,INSIDE://:2,CONTROLLER://:3")
             .set("listener.security.protocol.map", "OUTSIDE:SSL,INSIDE:SSL,CONTROLLER:SSL")
             .set("inter.broker.listener.name", "INSIDE")

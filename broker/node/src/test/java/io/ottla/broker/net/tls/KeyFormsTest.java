@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.config.NodeConfig;
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.controller.configdef.Secret;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ class KeyFormsTest {
     }
 
     private TlsEndpoint open(String type, String file) throws TlsException {
-        NodeConfig settings = NodeConfig.builder()
+        NodeConfig settings = NodeConfigs.builder()
                 .set("listeners", "SSL://:0")
                 .set("ssl.keystore.type", type)
                 .set("ssl.keystore.location", openssl.path(file))

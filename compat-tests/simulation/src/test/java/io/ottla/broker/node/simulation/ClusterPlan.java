@@ -4,6 +4,7 @@ import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.FormatSettings;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.broker.node.format.FirstVoters;
 import io.ottla.broker.node.format.FolderFormat;
 import io.ottla.broker.node.format.FormatOptions;
@@ -164,7 +165,7 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
     }
 
     private static NodeConfig read(String text) {
-        return NodeConfig.builder(text.lines()
+        return NodeConfigs.builder(text.lines()
                         .filter(line -> !line.isEmpty())
                         .map(line -> line.split("=", 2))
                         .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (earlier, later) -> later)))

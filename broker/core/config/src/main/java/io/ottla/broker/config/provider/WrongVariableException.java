@@ -9,7 +9,7 @@ public final class WrongVariableException extends RuntimeException {
 
     private final String key;
 
-    WrongVariableException(String key, String message) {
+    public WrongVariableException(String key, String message) {
         super(message, null, false, false);
         this.key = key;
     }

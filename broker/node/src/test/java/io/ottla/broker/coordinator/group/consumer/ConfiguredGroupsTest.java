@@ -2,8 +2,8 @@ package io.ottla.broker.coordinator.group.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.coordinator.group.consumer.state.ConfiguredTimings;
+import io.ottla.broker.node.NodeConfigs;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
@@ -19,7 +19,7 @@ class ConfiguredGroupsTest {
     /** Before 4.0, Kafka's default settings named the assignors by their classes. */
     @Test
     void assignorsMayBeNamedByKafkasClasses() {
-        BrokerConfigs broker = NodeConfig.builder()
+        BrokerConfigs broker = NodeConfigs.builder()
                 .set(
                         "group.consumer.assignors",
                         "org.apache.kafka.coordinator.group.assignor.RangeAssignor,"
@@ -52,7 +52,7 @@ class ConfiguredGroupsTest {
     void aRepeatedTagOfStreamsGroupsGetsAWarning() {
         String key = "group.streams.rack.aware.assignment.tags";
 
-        assertThat(NodeConfig.builder().set(key, "zone,zone").build().warnings())
+        assertThat(NodeConfigs.builder().set(key, "zone,zone").build().warnings())
                 .singleElement()
                 .asString()
                 .startsWith(key);
