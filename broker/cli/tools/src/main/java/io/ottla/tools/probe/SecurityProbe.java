@@ -3,6 +3,7 @@ package io.ottla.tools.probe;
 import io.ottla.broker.text.option.profile.Profiles;
 import io.ottla.tools.command.Program;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -25,8 +26,11 @@ import org.apache.kafka.common.utils.Utils;
  * and a broker that restarts is not misjudged.
  */
 public final class SecurityProbe {
-    /** Most commands end sooner, and so need no second handshake of TLS. */
-    private static final long TLS_DELAY_MS = 1_000;
+    private static final long PAUSE_MS = 500;
+    private static final int PAUSES_MAX = 10;
+
+    /** A client that uses less CPU time in one pause is waiting for a broker. */
+    private static final Duration IDLE_CPU_TIME_MAX = Duration.ofMillis(50);
 
     private static final long VERDICT_WITHIN_MS = 10_000;
     private static final int FAILED = 1;
@@ -76,7 +80,7 @@ public final class SecurityProbe {
         try {
             boolean hasTls = protocol.endsWith("SSL");
             if (hasTls) {
-                var unused = hurry.await(TLS_DELAY_MS, TimeUnit.MILLISECONDS);
+                awaitIdleClient();
             }
             Client client = new Client(hasTls ? Optional.of(socketsOf(settings)) : Optional.empty(), protocol);
             client.misfitAt(String.valueOf(settings.get("bootstrap.servers")), waitsForBroker)
@@ -90,6 +94,25 @@ public final class SecurityProbe {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /**
+     * A handshake of TLS costs about a tenth of a short command's CPU time, and most commands end without needing the
+     * probe. A fixed delay would not do, since a loaded machine takes seconds to start a client.
+     */
+    private void awaitIdleClient() throws InterruptedException {
+        Duration before = cpuTime();
+        for (int pause = 0; pause < PAUSES_MAX && !hurry.await(PAUSE_MS, TimeUnit.MILLISECONDS); pause++) {
+            Duration now = cpuTime();
+            if (now.minus(before).compareTo(IDLE_CPU_TIME_MAX) < 0) {
+                return;
+            }
+            before = now;
+        }
+    }
+
+    private static Duration cpuTime() {
+        return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
     private static SSLSocketFactory socketsOf(Map<?, ?> settings) {
