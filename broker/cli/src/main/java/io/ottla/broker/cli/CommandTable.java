@@ -78,7 +78,11 @@ record CommandTable(List<Row> rows) {
     }
 
     private static List<String> tools() {
-        try (Stream<String> lines = Files.lines(Path.of(System.getProperty(TOOLS_PROPERTY, "tools/classes")))) {
+        String list = System.getProperty(TOOLS_PROPERTY);
+        if (list == null) {
+            return List.of();
+        }
+        try (Stream<String> lines = Files.lines(Path.of(list))) {
             return lines.filter(line -> line.startsWith(TOOL_PREFIX))
                     .map(line -> line.split(" ", 2)[0])
                     .toList();
