@@ -80,7 +80,7 @@ abstract class Command {
                 out.print(explained.commandLine().getUsageMessage());
                 return ExitCode.OK;
             }
-            Arguments parsed = new Arguments(named.getLast().getParseResult());
+            Arguments parsed = Usage.argumentsOf(named.getLast().getParseResult());
             if (!named.getLast().getSubcommands().isEmpty()) {
                 throw parsed.wrongUse(missingStep(command.steps().keySet(), word));
             }

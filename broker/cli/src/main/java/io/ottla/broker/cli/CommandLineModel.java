@@ -97,7 +97,7 @@ final class CommandLineModel {
             }
             return last == root
                     ? new Request.Wrong("no command was given; try 'ottla start', or see 'ottla --help'")
-                    : start(new Arguments(last));
+                    : start(Usage.argumentsOf(last));
         } catch (ParameterException e) {
             String command = e.getCommandLine().getCommandSpec().qualifiedName();
             return new Request.Wrong(reason(e) + "; see '" + command + " --help'");

@@ -44,7 +44,7 @@ abstract class ListingCommand extends ClientCommand {
     @Override
     final int execute(Arguments parsed) throws IOException, InterruptedException {
         boolean describes = parsed.has(DESCRIBE);
-        if (describes == parsed.has(LIST) || !parsed.parsed().unmatched().isEmpty()) {
+        if (describes == parsed.has(LIST) || !parsed.unmatched().isEmpty()) {
             String choices = choices().stream().map(Option::toString).collect(Collectors.joining(" and "));
             throw new SettingsException(
                     "--json needs either --list or --describe, and of the tool's other options takes only " + choices);

@@ -13,6 +13,7 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,16 @@ public final class ClientSettings {
     private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
 
     private ClientSettings() {}
+
+    /** Returns a command's own options, and those of {@link #addTo}. */
+    @SafeVarargs
+    public static List<Option<?>> optionsWith(List<Option<?>>... sections) {
+        List<Option<?>> all = new ArrayList<>(OPTIONS);
+        for (List<Option<?>> section : sections) {
+            all.addAll(section);
+        }
+        return all;
+    }
 
     /** Adds the options that lead to a cluster, {@code --help} and the exit codes. */
     public static Usage addTo(Usage usage) {

@@ -2,6 +2,7 @@ package io.ottla.tools.command;
 
 import io.ottla.broker.text.Typos;
 import io.ottla.broker.text.option.Arguments;
+import io.ottla.broker.text.option.Option;
 import io.ottla.broker.text.option.WrongUseException;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ public final class UnknownOptions {
      *
      * @param habits the advice for options of other programs, by a regular expression
      */
-    public static void refuse(String command, Arguments arguments, Map<String, String> habits) {
+    public static void refuse(String command, Arguments arguments, List<Option<?>> known, Map<String, String> habits) {
         for (String argument : arguments.unmatched()) {
             if (argument.equals("--")) {
                 return;
@@ -30,7 +31,8 @@ public final class UnknownOptions {
             if (argument.startsWith("-") && argument.length() > 1) {
                 String name = argument.split("=", 2)[0];
                 throw new WrongUseException("'" + command + "' has no option " + name
-                        + hintFor(name, arguments.knownOptions(), habits) + "; see '" + command + " --help'");
+                        + hintFor(name, known.stream().map(Option::toString).toList(), habits) + "; see '" + command
+                        + " --help'");
             }
         }
     }

@@ -1,8 +1,8 @@
 package io.ottla.tools.decode;
 
 import io.ottla.broker.text.option.Arguments;
+import io.ottla.broker.text.option.KnownOptions;
 import io.ottla.broker.text.option.Option;
-import io.ottla.broker.text.option.Usage;
 import io.ottla.broker.text.option.WrongUseException;
 import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.ClientSettings;
@@ -20,8 +20,9 @@ record DecodeOptions(Optional<String> registry, List<String> ofKafka) {
     private static final Option<String> FORMATTER = Option.text("--formatter", "CLASS", "");
 
     static DecodeOptions of(List<String> arguments) {
-        Arguments own =
-                new Usage().with(AddedOptions.FOR_DECODING).with(FORMATTER).parseKnown(arguments);
+        List<Option<?>> known = new ArrayList<>(AddedOptions.FOR_DECODING);
+        known.add(FORMATTER);
+        Arguments own = KnownOptions.parse(known, arguments);
         if (own.has(FORMATTER)) {
             throw new WrongUseException("--decode is a formatter itself; leave out --formatter");
         }

@@ -1,8 +1,8 @@
 package io.ottla.tools.encode;
 
 import io.ottla.broker.text.option.Arguments;
+import io.ottla.broker.text.option.KnownOptions;
 import io.ottla.broker.text.option.Option;
-import io.ottla.broker.text.option.Usage;
 import io.ottla.broker.text.option.WrongUseException;
 import io.ottla.registry.parse.Parser;
 import io.ottla.tools.command.AddedOptions;
@@ -12,6 +12,7 @@ import io.ottla.tools.probe.SecurityProbe;
 import io.ottla.tools.registry.RegistryClient;
 import io.ottla.tools.registry.RemoteSchemas;
 import io.ottla.tools.shortname.ProducerTool;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,9 @@ public final class EncodingProducer {
     }
 
     static Arguments optionsIn(List<String> arguments) {
-        return new Usage().with(AddedOptions.FOR_ENCODING).with(LINE_READER).parseKnown(arguments);
+        List<Option<?>> known = new ArrayList<>(AddedOptions.FOR_ENCODING);
+        known.add(LINE_READER);
+        return KnownOptions.parse(known, arguments);
     }
 
     private static void produce(Arguments options) throws Throwable {

@@ -4,6 +4,7 @@ import static io.ottla.broker.text.option.Option.flag;
 import static io.ottla.broker.text.option.Option.text;
 
 import io.ottla.broker.text.option.Arguments;
+import io.ottla.broker.text.option.KnownOptions;
 import io.ottla.broker.text.option.Option;
 import io.ottla.broker.text.option.Usage;
 import io.ottla.tools.command.ClientSettings;
@@ -66,9 +67,10 @@ final class ReadOptions {
     private ReadOptions() {}
 
     static Arguments parse(List<String> arguments) {
-        Arguments options = usage().parseKnown(arguments);
+        List<Option<?>> known = ClientSettings.optionsWith(SELECTION, LAYOUT);
+        Arguments options = KnownOptions.parse(known, arguments);
         if (!options.has(ClientSettings.HELP)) {
-            UnknownOptions.refuse("ottla read", options, HABITS);
+            UnknownOptions.refuse("ottla read", options, known, HABITS);
         }
         return options;
     }

@@ -4,6 +4,7 @@ import static io.ottla.broker.text.option.Option.flag;
 import static io.ottla.broker.text.option.Option.text;
 
 import io.ottla.broker.text.option.Arguments;
+import io.ottla.broker.text.option.KnownOptions;
 import io.ottla.broker.text.option.Option;
 import io.ottla.broker.text.option.Usage;
 import io.ottla.broker.text.option.WrongUseException;
@@ -65,7 +66,7 @@ public final class SchemasCommand {
     }
 
     static void run(List<String> arguments, List<Format> formats, PrintStream out) {
-        Arguments options = usage().parseKnown(arguments);
+        Arguments options = KnownOptions.parse(ClientSettings.optionsWith(OPTIONS), arguments);
         if (options.has(ClientSettings.HELP)) {
             out.print(usage().help(SYNOPSIS));
             return;

@@ -4,6 +4,7 @@ import static io.ottla.broker.text.option.Option.flag;
 import static io.ottla.broker.text.option.Option.text;
 
 import io.ottla.broker.text.option.Arguments;
+import io.ottla.broker.text.option.KnownOptions;
 import io.ottla.broker.text.option.Option;
 import io.ottla.broker.text.option.Usage;
 import io.ottla.tools.command.AddedOptions;
@@ -71,9 +72,10 @@ final class WriteOptions {
     private WriteOptions() {}
 
     static Arguments parse(List<String> arguments) {
-        Arguments options = usage().parseKnown(arguments);
+        List<Option<?>> known = ClientSettings.optionsWith(INPUT, RECORDS, SCHEMAS);
+        Arguments options = KnownOptions.parse(known, arguments);
         if (!options.has(ClientSettings.HELP)) {
-            UnknownOptions.refuse("ottla write", options, HABITS);
+            UnknownOptions.refuse("ottla write", options, known, HABITS);
         }
         return options;
     }

@@ -1,45 +1,68 @@
 package io.ottla.broker.text.option;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 
-/**
- * The parsed arguments of a command, or of one of its steps. An option of another step counts as not given.
- *
- * @param added options from elsewhere than the command line, such as from a profile. They count as given
- */
-public record Arguments(ParseResult parsed, Optional<Arguments> added) {
+/** The parsed arguments of a command, or of one of its steps. An option of another step counts as not given. */
+public final class Arguments {
+    /** The key of the first positional argument. */
+    static final String WORDS = "";
 
-    public Arguments(ParseResult parsed) {
-        this(parsed, Optional.empty());
+    private final String step;
+    private final Map<String, Given> given;
+    private final List<String> unmatched;
+    private final Function<String, RuntimeException> mistakes;
+
+    /** An option's values as the user has typed them, and the parsed value. */
+    record Given(List<String> typed, Object value) {}
+
+    /**
+     * @param given by an option's long name, or by a positional argument's label
+     * @param mistakes makes the exceptions of {@link #wrongUse}
+     */
+    Arguments(
+            String step,
+            Map<String, Given> given,
+            List<String> unmatched,
+            Function<String, RuntimeException> mistakes) {
+        this.step = step;
+        this.given = given;
+        this.unmatched = unmatched;
+        this.mistakes = mistakes;
     }
 
-    /** Returns these arguments, with the other options where the command line lacks them. */
+    /** Returns these arguments, with the other options where the command line lacks them, such as those of a profile. */
     public Arguments plus(Arguments other) {
-        return new Arguments(parsed, Optional.of(other));
+        Map<String, Given> all = new HashMap<>(other.given);
+        all.putAll(given);
+        return new Arguments(step, all, unmatched, mistakes);
     }
 
     /** The name of the step, such as "create" in {@code ottla topics create}; without steps, that of the command. */
     public String step() {
-        return parsed.commandSpec().name();
+        return step;
     }
 
     /** True if the option is given, unless it is a flag that is turned off, as in {@code --force=false}. */
     public boolean has(Option<?> option) {
         return matched(option)
-                .filter(given -> !Boolean.FALSE.equals(given.getValue()))
+                .filter(match -> !Boolean.FALSE.equals(match.value()))
                 .isPresent();
     }
 
     public <T> Optional<T> value(Option<T> option) {
-        return matched(option).map(ArgSpec::<T>getValue);
+        return valueAt(option.toString());
+    }
+
+    @SuppressWarnings("unchecked") // A parser has made the value by the option with this name.
+    private <T> Optional<T> valueAt(String key) {
+        return Optional.ofNullable(given.get(key)).map(match -> (T) match.value());
     }
 
     public <T> T valueOr(Option<T> option, T otherwise) {
@@ -57,12 +80,12 @@ public record Arguments(ParseResult parsed, Optional<Arguments> added) {
 
     /** Returns the arguments of {@link Option#words}. */
     public List<String> words() {
-        return parsed.matchedPositionalValue(0, List.of());
+        return this.<List<String>>valueAt(WORDS).orElse(List.of());
     }
 
     /** Returns the option's values as the user has typed them. */
     public List<String> typed(Option<?> option) {
-        return matched(option).map(ArgSpec::originalStringValues).orElse(List.of());
+        return matched(option).map(Given::typed).orElse(List.of());
     }
 
     /** Returns the names in a list. An empty variable in a script is refused, since no name often stands for all. */
@@ -92,13 +115,8 @@ public record Arguments(ParseResult parsed, Optional<Arguments> added) {
                 .findAny();
     }
 
-    /** Returns the arguments that {@link Usage#parseKnown} has left, in their order. */
+    /** Returns the arguments that belong to no option, in their order. */
     public List<String> unmatched() {
-        List<String> unmatched = new ArrayList<>();
-        for (Option<String> option : Usage.NAMES_OF_KAFKA) {
-            typed(option).forEach(name -> unmatched.addAll(List.of(option.toString(), name)));
-        }
-        unmatched.addAll(parsed.unmatched());
         return unmatched;
     }
 
@@ -109,19 +127,11 @@ public record Arguments(ParseResult parsed, Optional<Arguments> added) {
         return operands;
     }
 
-    /** Returns the long names of the options that the command's help lists. */
-    public List<String> knownOptions() {
-        return parsed.commandSpec().options().stream()
-                .filter(option -> !option.hidden())
-                .map(OptionSpec::longestName)
-                .toList();
-    }
-
     /** Fails if more than one of these options is given. */
     public void refuseTogether(Option<?>... options) {
-        List<Option<?>> given = Stream.of(options).filter(this::has).toList();
-        if (given.size() > 1) {
-            throw new WrongUseException(given.get(0) + " does not go with " + given.get(1) + "; leave out one");
+        List<Option<?>> present = Stream.of(options).filter(this::has).toList();
+        if (present.size() > 1) {
+            throw new WrongUseException(present.get(0) + " does not go with " + present.get(1) + "; leave out one");
         }
     }
 
@@ -134,16 +144,10 @@ public record Arguments(ParseResult parsed, Optional<Arguments> added) {
 
     /** Returns the exception that ends the command with this message, a pointer to its help, and the exit code 2. */
     public RuntimeException wrongUse(String mistake) {
-        return new ParameterException(parsed.commandSpec().commandLine(), mistake);
+        return mistakes.apply(mistake);
     }
 
-    private Optional<ArgSpec> matched(Option<?> option) {
-        return option.names().isEmpty()
-                ? parsed.matchedPositionals().stream()
-                        .filter(given -> given.paramLabel().equals(option.toString()))
-                        .findFirst()
-                        .map(ArgSpec.class::cast)
-                : Optional.<ArgSpec>ofNullable(parsed.matchedOption(option.toString()))
-                        .or(() -> added.flatMap(other -> other.matched(option)));
+    private Optional<Given> matched(Option<?> option) {
+        return Optional.ofNullable(given.get(option.toString()));
     }
 }

@@ -1,6 +1,8 @@
 package io.ottla.broker.text.option;
 
+import io.ottla.broker.text.option.Arguments.Given;
 import io.ottla.broker.text.option.Option.Trait;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,25 +10,17 @@ import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.ParserSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
 
 /** A command's help and options, or its steps. Picocli keeps the parsed values here, so a usage serves one run. */
 public final class Usage {
-    /** Options of Kafka's tools whose values are names. A name may look like an option, as in {@code --topic --raw}. */
-    static final List<Option<String>> NAMES_OF_KAFKA = List.of(
-            Option.text("--topic", "NAME", "").hidden(),
-            Option.text("--group", "NAME", "").hidden());
-
-    /** No argument has this character, so picocli leaves "--" among the unmatched arguments. */
-    private static final String NO_DELIMITER = "\0";
-
     private static final int HELP_COLUMNS = 120;
     private static final int NAME_COLUMNS = 32;
 
@@ -110,43 +104,26 @@ public final class Usage {
 
     /** Parses the arguments after the command's name. */
     public Arguments parse(String... arguments) {
-        return new Arguments(new CommandLine(spec).parseArgs(arguments));
+        return argumentsOf(new CommandLine(spec).parseArgs(arguments));
     }
 
-    /**
-     * Parses only this usage's options, and leaves all other arguments {@linkplain Arguments#unmatched unmatched}, such
-     * as those for one of Kafka's tools. A value may look like an option, but must not be empty. If an option is given
-     * twice, its last value counts.
-     *
-     * @throws WrongUseException if a value is missing or wrong
-     */
-    public Arguments parseKnown(List<String> arguments) {
-        with(NAMES_OF_KAFKA)
-                .parser(parser -> parser.unmatchedArgumentsAllowed(true)
-                        .overwrittenOptionsAllowed(true)
-                        .allowOptionsAsOptionParameters(true)
-                        .posixClusteredShortOptionsAllowed(false)
-                        .expandAtFiles(false)
-                        .endOfOptionsDelimiter(NO_DELIMITER));
-        try {
-            Arguments known = parse(arguments.toArray(String[]::new));
-            for (OptionSpec option : known.parsed().matchedOptionsSet()) {
-                if (!option.hidden()
-                        && option.arity().min() > 0
-                        && option.originalStringValues().contains("")) {
-                    throw needsValue(option);
-                }
-            }
-            return known;
-        } catch (MissingParameterException wrong) {
-            throw needsValue((OptionSpec) wrong.getMissing().getFirst());
-        } catch (ParameterException wrong) {
-            throw new WrongUseException(wrong.getMessage());
+    /** Returns the arguments that picocli has found for a command or a step. */
+    public static Arguments argumentsOf(ParseResult parsed) {
+        Map<String, Given> given = new HashMap<>();
+        for (OptionSpec option : parsed.matchedOptionsSet()) {
+            given.put(option.longestName(), new Given(option.originalStringValues(), option.getValue()));
         }
-    }
-
-    private static WrongUseException needsValue(OptionSpec option) {
-        return new WrongUseException(option.longestName() + " needs a value");
+        for (PositionalParamSpec argument : parsed.matchedPositionalsSet()) {
+            Given values = new Given(argument.originalStringValues(), argument.getValue());
+            given.put(argument.paramLabel(), values);
+            given.putIfAbsent(Arguments.WORDS, values);
+        }
+        CommandSpec command = parsed.commandSpec();
+        return new Arguments(
+                command.name(),
+                given,
+                parsed.unmatched(),
+                mistake -> new ParameterException(command.commandLine(), mistake));
     }
 
     /** Returns the help of a usage that is not parsed yet. It begins with the synopsis, such as "Usage: ottla read TOPIC". */
