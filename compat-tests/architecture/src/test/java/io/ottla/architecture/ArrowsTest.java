@@ -31,16 +31,6 @@ class ArrowsTest {
             "",
             "testing",
             "node",
-            "console.wiring",
-            "metrics.prometheus.wiring",
-            "status.wiring",
-            "tier.wiring",
-            "schemas.wiring",
-            "mirror.wiring",
-            "provision.wiring",
-            "plugins.wiring",
-            "part",
-            "config",
             "console",
             "metrics",
             "provision",
@@ -49,6 +39,8 @@ class ArrowsTest {
             "tier",
             "schemas",
             "plugins",
+            "part",
+            "config",
             "api",
             "coordinator",
             "control",
@@ -62,7 +54,8 @@ class ArrowsTest {
             "text");
 
     /** The classes that keep their released names, each with the package that it belongs to. */
-    private static final Map<String, String> RELEASED = Map.of("BrokerStartException", "config");
+    private static final Map<String, String> RELEASED =
+            Map.of("BrokerStartException", "config", "config.Settings", "", "config.SettingsBridge", "");
 
     @Test
     void aGroupUsesOnlyTheGroupsBelowIt() {
