@@ -103,11 +103,11 @@
     <commons-io.version>2.22.0</commons-io.version>
     <google-common-protos.version>2.85.0</google-common-protos.version>
     <jackson.version>3.3.1</jackson.version>
-    <!-- Avro needs Jackson 2. -->
+    <!-- Avro and Kafka Streams need Jackson 2. -->
     <jackson2.version>2.23.1</jackson2.version>
     <jctools.version>4.0.7</jctools.version>
     <jose4j.version>0.9.7</jose4j.version>
-    <json-schema-validator.version>2.0.8</json-schema-validator.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <logback.version>1.6.10</logback.version>
     <lz4.version>1.17.1</lz4.version>
     <netty.version>4.2.22.Final</netty.version>
@@ -252,6 +252,11 @@
       <dependency>
         <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
+        <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>tools.jackson.core</groupId>
+        <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
       </dependency>
       <dependency>

@@ -45,9 +45,6 @@ updates:
       - dependency-name: org.apache.kafka:*
       - dependency-name: com.google.re2j:*
       - dependency-name: org.apache.logging.log4j:*
-      # Version 3 uses Jackson 3, while Avro needs Jackson 2.
-      - dependency-name: com.networknt:json-schema-validator
-        update-types: [version-update:semver-major]
       # An update of these changes the format or finds new warnings, so it comes together with changes of the code.
       - dependency-name: com.palantir.javaformat:*
       - dependency-name: com.puppycrawl.tools:checkstyle

@@ -62,6 +62,7 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Only Kafka Streams uses it. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>

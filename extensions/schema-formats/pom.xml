@@ -39,6 +39,7 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Only for Avro. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
@@ -49,6 +50,16 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
       <version>${jackson2.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -78,7 +89,7 @@
           <artifactId>*</artifactId>
         </exclusion>
         <exclusion>
-          <groupId>com.fasterxml.jackson.dataformat</groupId>
+          <groupId>tools.jackson.dataformat</groupId>
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
@@ -146,6 +157,25 @@
               <overWriteReleases>true</overWriteReleases>
             </configuration>
           </execution>
+          <!-- The jars of Jackson 2 and 3 have the same names. -->
+          <execution>
+            <id>collect-licenses-of-jackson-3</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeGroupIds>tools.jackson.core</includeGroupIds>
+              <includes>META-INF/*LICENSE*,META-INF/NOTICE</includes>
+              <fileMappers>
+                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.FlattenFileMapper"/>
+              </fileMappers>
+              <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+              <stripVersion>true</stripVersion>
+              <outputDirectory>${project.build.outputDirectory}/META-INF/licenses/jackson-3</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
           <execution>
             <id>collect-meta-schemas</id>
             <phase>generate-resources</phase>
@@ -205,6 +235,12 @@
                   </includes>
                 </filter>
                 <filter>
+                  <artifact>tools.*:*</artifact>
+                  <includes>
+                    <include>tools/**/*.class</include>
+                  </includes>
+                </filter>
+                <filter>
                   <artifact>com.google.api.grpc:proto-google-common-protos</artifact>
                   <includes>
                     <include>com/google/type/*Proto.class</include>
@@ -219,6 +255,10 @@
                 <relocation>
                   <pattern>com.fasterxml.jackson.</pattern>
                   <shadedPattern>io.ottla.formats.shaded.jackson.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>tools.jackson.</pattern>
+                  <shadedPattern>io.ottla.formats.shaded.jackson3.</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>com.google.protobuf.</pattern>

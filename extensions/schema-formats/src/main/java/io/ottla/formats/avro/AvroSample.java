@@ -1,12 +1,12 @@
 package io.ottla.formats.avro;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.formats.encode.SampleWalk;
 import java.util.Base64;
 import java.util.Optional;
 import org.apache.avro.Schema;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Makes one sample in the form that {@link ValueWriter} reads. */
 final class AvroSample {
@@ -28,11 +28,11 @@ final class AvroSample {
             case BOOLEAN -> NODES.booleanNode(false);
             case INT, LONG -> whole(type);
             case FLOAT, DOUBLE -> NODES.numberNode(0.5);
-            case STRING -> NODES.textNode(LogicalValues.logicalType(type).equals("uuid") ? A_UUID : "");
+            case STRING -> NODES.stringNode(LogicalValues.logicalType(type).equals("uuid") ? A_UUID : "");
             case BYTES -> bytes(type, 0);
             case FIXED -> bytes(type, type.getFixedSize());
             case ENUM ->
-                NODES.textNode(type.getEnumSymbols().stream().findFirst().orElse(""));
+                NODES.stringNode(type.getEnumSymbols().stream().findFirst().orElse(""));
             case UNION ->
                 type.getTypes().stream()
                         .filter(branch -> branch.getType() != Schema.Type.NULL && !walk.isInside(branch))
@@ -59,11 +59,11 @@ final class AvroSample {
 
     private static JsonNode whole(Schema type) {
         return switch (LogicalValues.logicalType(type)) {
-            case "date" -> NODES.textNode("2030-01-31");
-            case "time-millis", "time-micros" -> NODES.textNode("14:30:00");
-            case "timestamp-millis", "timestamp-micros", "timestamp-nanos" -> NODES.textNode("2030-01-31T14:30:00Z");
+            case "date" -> NODES.stringNode("2030-01-31");
+            case "time-millis", "time-micros" -> NODES.stringNode("14:30:00");
+            case "timestamp-millis", "timestamp-micros", "timestamp-nanos" -> NODES.stringNode("2030-01-31T14:30:00Z");
             case "local-timestamp-millis", "local-timestamp-micros", "local-timestamp-nanos" ->
-                NODES.textNode("2030-01-31T14:30:00");
+                NODES.stringNode("2030-01-31T14:30:00");
             default -> NODES.numberNode(0);
         };
     }
@@ -71,9 +71,9 @@ final class AvroSample {
     private JsonNode bytes(Schema type, int size) {
         return switch (LogicalValues.logicalType(type)) {
             case "decimal" -> NODES.numberNode(0);
-            case "uuid" -> NODES.textNode(A_UUID);
-            case "duration" -> NODES.textNode("P1M2DT3.500S");
-            default -> NODES.textNode(Base64.getEncoder().encodeToString(new byte[walk.spend(size)]));
+            case "uuid" -> NODES.stringNode(A_UUID);
+            case "duration" -> NODES.stringNode("P1M2DT3.500S");
+            default -> NODES.stringNode(Base64.getEncoder().encodeToString(new byte[walk.spend(size)]));
         };
     }
 }

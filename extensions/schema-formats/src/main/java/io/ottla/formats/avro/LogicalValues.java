@@ -1,7 +1,5 @@
 package io.ottla.formats.avro;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -19,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.avro.Schema;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Writes values of logical types as people read them: times by ISO 8601, decimals as numbers. A value that does not fit
@@ -40,7 +39,7 @@ final class LogicalValues {
         this.json = json;
     }
 
-    void writeNumber(Schema type, long value) throws IOException {
+    void writeNumber(Schema type, long value) {
         Optional<String> time = time(logicalType(type), value);
         if (time.isPresent()) {
             json.writeString(time.get());
@@ -49,7 +48,7 @@ final class LogicalValues {
         }
     }
 
-    void writeBytes(Schema type, byte[] value) throws IOException {
+    void writeBytes(Schema type, byte[] value) {
         String logicalType = logicalType(type);
         boolean isFixed = type.getType() == Schema.Type.FIXED;
         int scale = logicalType.equals("decimal") ? scales.computeIfAbsent(type, LogicalValues::scale) : -1;

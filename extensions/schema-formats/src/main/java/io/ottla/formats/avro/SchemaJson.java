@@ -18,7 +18,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.TreeMap;
 
-/** Reads the JSON of a schema. It may have comments, as in Avro's own parser. */
+/**
+ * Reads the JSON of a schema. It may have comments, as in Avro's own parser. The tree is one of Jackson 2, since Avro's
+ * library keeps parts of it as defaults and properties.
+ */
 final class SchemaJson {
     /** A level of records takes four: the record, its fields, one field and a union. The fifth is for defaults. */
     private static final int LEVELS_MAX = 5 * Limits.NESTING_MAX;

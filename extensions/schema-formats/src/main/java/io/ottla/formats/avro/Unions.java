@@ -1,7 +1,5 @@
 package io.ottla.formats.avro;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeType;
 import io.ottla.formats.encode.Given;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeType;
 
 /** Plain JSON does not name the branch of a union. These rules tell which branches a value may mean. */
 final class Unions {
@@ -60,7 +60,7 @@ final class Unions {
         return switch (value.getNodeType()) {
             case NULL, MISSING -> List.of(Schema.Type.NULL);
             case BOOLEAN -> List.of(Schema.Type.BOOLEAN);
-            case NUMBER -> value.asText().contains(".") ? FOR_FRACTIONS : FOR_WHOLE_NUMBERS;
+            case NUMBER -> value.asString().contains(".") ? FOR_FRACTIONS : FOR_WHOLE_NUMBERS;
             case STRING, BINARY -> FOR_TEXTS;
             case ARRAY -> List.of(Schema.Type.ARRAY);
             case OBJECT, POJO -> List.of(Schema.Type.RECORD, Schema.Type.MAP);

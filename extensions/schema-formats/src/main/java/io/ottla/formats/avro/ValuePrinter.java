@@ -1,12 +1,8 @@
 package io.ottla.formats.avro;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.ottla.registry.format.Limits;
 import io.ottla.registry.format.UndecodableException;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -14,6 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.apache.avro.Schema;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Prints a payload that has passed {@link ValueCheck} as plain JSON: a union is just its value. */
 final class ValuePrinter {
@@ -49,7 +48,7 @@ final class ValuePrinter {
             throws UndecodableException {
         Input input = new Input(payload);
         StringWriter text = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(text)) {
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
             ValuePrinter printer = new ValuePrinter(input, text, json, notedUnions);
             if (root.getType() == Schema.Type.BYTES) {
                 printer.logical.writeBytes(root, input.readBytes(input.remaining()));
@@ -58,12 +57,10 @@ final class ValuePrinter {
             }
             printer.checkLength();
             return printer;
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
         }
     }
 
-    private void value(Schema type) throws IOException, UndecodableException {
+    private void value(Schema type) throws UndecodableException {
         checkLength();
         switch (type.getType()) {
             case NULL -> json.writeNull();
@@ -82,26 +79,26 @@ final class ValuePrinter {
         }
     }
 
-    private void union(Schema type) throws IOException, UndecodableException {
+    private void union(Schema type) throws UndecodableException {
         Schema branch = type.getTypes().get(input.readInt());
         value(branch);
         if (branch.getType() != Schema.Type.NULL && notedUnions.contains(type)) {
-            String pointer = json.getOutputContext().pathAsPointer().toString();
+            String pointer = json.streamWriteContext().pathAsPointer().toString();
             branches.put(pointer, branch.getFullName());
             branchesLength += pointer.length() + branch.getFullName().length();
         }
     }
 
-    private void record(Schema type) throws IOException, UndecodableException {
+    private void record(Schema type) throws UndecodableException {
         json.writeStartObject();
         for (Schema.Field field : type.getFields()) {
-            json.writeFieldName(field.name());
+            json.writeName(field.name());
             value(field.schema());
         }
         json.writeEndObject();
     }
 
-    private void array(Schema item) throws IOException, UndecodableException {
+    private void array(Schema item) throws UndecodableException {
         json.writeStartArray();
         for (long left = nextBlock(); left > 0; left = left > 1 ? left - 1 : nextBlock()) {
             value(item);
@@ -109,10 +106,10 @@ final class ValuePrinter {
         json.writeEndArray();
     }
 
-    private void map(Schema item) throws IOException, UndecodableException {
+    private void map(Schema item) throws UndecodableException {
         json.writeStartObject();
         for (long left = nextBlock(); left > 0; left = left > 1 ? left - 1 : nextBlock()) {
-            json.writeFieldName(string());
+            json.writeName(string());
             value(item);
         }
         json.writeEndObject();
@@ -132,7 +129,7 @@ final class ValuePrinter {
     }
 
     private void checkLength() throws UndecodableException {
-        if (branchesLength + text.getBuffer().length() + json.getOutputBuffered() > Limits.JSON_LENGTH_MAX) {
+        if (branchesLength + text.getBuffer().length() + json.streamWriteOutputBuffered() > Limits.JSON_LENGTH_MAX) {
             throw new UndecodableException("its JSON has more than " + Limits.JSON_LENGTH_MAX + " characters");
         }
     }

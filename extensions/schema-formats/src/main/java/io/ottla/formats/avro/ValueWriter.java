@@ -1,7 +1,5 @@
 package io.ottla.formats.avro;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
 import io.ottla.formats.encode.Given;
 import io.ottla.formats.json.text.Printing;
 import io.ottla.registry.format.JsonForm;
@@ -10,12 +8,14 @@ import io.ottla.registry.format.TooLargeException;
 import io.ottla.registry.format.UnencodableException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.avro.Schema;
-import org.apache.avro.util.internal.Accessor;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
 
 /** Writes one payload from JSON, the reverse of {@link ValuePrinter}. A missing field gets its default. */
 final class ValueWriter {
@@ -36,6 +36,7 @@ final class ValueWriter {
 
     private final Output out = new Output();
     private final LogicalInput logical = new LogicalInput();
+    private final IdentityHashMap<Schema.Field, JsonNode> defaults = new IdentityHashMap<>(2);
     private final Map<String, String> types;
     private long stepsLeft;
 
@@ -76,7 +77,7 @@ final class ValueWriter {
         if (given.depth() > Limits.NESTING_MAX) {
             throw new TooLargeException("it has more than " + Limits.NESTING_MAX + " levels with its defaults");
         }
-        spend(1L + given.json().size() + given.json().asText().length() / CHARACTERS_A_STEP);
+        spend(1L + given.json().size() + Printing.literal(given.json()).length() / CHARACTERS_A_STEP);
         switch (type.getType()) {
             case NULL -> given.require(given.json().isNull(), "null");
             case BOOLEAN -> out.writeLittleEndian(given.bool() ? 1 : 0, 1);
@@ -115,19 +116,19 @@ final class ValueWriter {
 
     private byte[] plainBytes(Schema type, Given given) throws UnencodableException {
         byte[] bytes = logical.bytes(type, given);
-        if (given.json().isTextual() && bytes.length > 0) {
+        if (given.json().isString() && bytes.length > 0) {
             formDependent = Optional.of(given);
             hasSignOfAvrosForm |= LogicalValues.logicalType(type).equals("decimal")
-                    && LEADING_ZERO.matcher(given.json().textValue()).lookingAt();
+                    && LEADING_ZERO.matcher(given.json().stringValue()).lookingAt();
         }
         return bytes;
     }
 
     private void symbol(Schema type, Given given) throws UnencodableException {
-        if (!given.json().isTextual() || !type.hasEnumSymbol(given.json().textValue())) {
+        if (!given.json().isString() || !type.hasEnumSymbol(given.json().stringValue())) {
             throw given.mustBe("one of " + Given.listed(type.getEnumSymbols().stream()));
         }
-        out.writeLong(type.getEnumOrdinal(given.json().textValue()));
+        out.writeLong(type.getEnumOrdinal(given.json().stringValue()));
     }
 
     private void record(Schema type, Given given, Origin origin) throws UnencodableException {
@@ -148,7 +149,8 @@ final class ValueWriter {
 
     /** A field without a default is null, if its type allows that. */
     private void missing(Schema.Field field, Given place) throws UnencodableException {
-        JsonNode fallback = field.hasDefaultValue() ? Accessor.defaultValue(field) : NullNode.getInstance();
+        JsonNode fallback =
+                field.hasDefaultValue() ? defaults.computeIfAbsent(field, DefaultValues::of) : NullNode.getInstance();
         try {
             value(field.schema(), place.replacedBy(fallback), Origin.DEFAULT);
         } catch (UnencodableException misfit) {
@@ -185,7 +187,7 @@ final class ValueWriter {
         }
         // Avro's own JSON names the branch, as in {"string": "text"}.
         String name = given.json().isObject() && given.json().size() == 1
-                ? given.json().fieldNames().next()
+                ? given.json().propertyNames().iterator().next()
                 : "";
         Optional<Schema> named = name.isEmpty() ? Optional.empty() : Unions.named(union, name);
         if (origin == Origin.AVRO && !given.json().isNull()) {

@@ -1,7 +1,5 @@
 package io.ottla.formats.encode;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.ottla.formats.json.text.BadJsonException;
 import io.ottla.formats.json.text.JsonText;
 import io.ottla.formats.json.text.Printing;
@@ -15,6 +13,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /** A value in a user's JSON, with the way to it. Reading it as a type that it lacks is a refusal that names the field. */
 public final class Given {
@@ -68,12 +68,12 @@ public final class Given {
 
     public Iterable<String> names() throws UnencodableException {
         require(json.isObject(), "an object");
-        return json::fieldNames;
+        return json.propertyNames();
     }
 
     /** Returns a member's name as a value, for the key of a map. */
     public Given key() {
-        return replacedBy(TextNode.valueOf(step));
+        return replacedBy(StringNode.valueOf(step));
     }
 
     public List<Given> items() throws UnencodableException {
@@ -90,8 +90,8 @@ public final class Given {
 
     /** @param expected completes "must be" */
     public String text(String expected) throws UnencodableException {
-        require(json.isTextual(), expected);
-        return json.textValue();
+        require(json.isString(), expected);
+        return json.stringValue();
     }
 
     public byte[] utf8() throws UnencodableException {
@@ -114,10 +114,10 @@ public final class Given {
 
     /** Also takes a number in quotes, which keeps its digits on the way through JavaScript. */
     public BigDecimal decimal(String expected) throws UnencodableException {
-        if (json.isTextual() && NUMBER.matcher(json.textValue()).matches()) {
-            return new BigDecimal(json.textValue());
+        if (json.isString() && NUMBER.matcher(json.stringValue()).matches()) {
+            return new BigDecimal(json.stringValue());
         }
-        require(json.isNumber() && (!json.isDouble() || Double.isFinite(json.doubleValue())), expected);
+        require(json.isNumber() && json.decimalValueOpt().isPresent(), expected);
         return json.decimalValue();
     }
 
@@ -134,7 +134,7 @@ public final class Given {
     }
 
     private String real() throws UnencodableException {
-        String text = json.asText();
+        String text = Printing.literal(json);
         require(
                 json.isNumber()
                         || NOT_FINITE.contains(text)
@@ -193,8 +193,8 @@ public final class Given {
             case OBJECT, POJO -> "an object";
             case ARRAY -> "a list";
             case MISSING -> "missing";
-            case STRING, BINARY -> '"' + Printing.excerpt(json.asText()) + '"';
-            case NULL, BOOLEAN, NUMBER -> Printing.excerpt(json.asText());
+            case STRING, BINARY -> '"' + Printing.excerpt(json.asString()) + '"';
+            case NULL, BOOLEAN, NUMBER -> Printing.excerpt(Printing.literal(json));
         };
     }
 }

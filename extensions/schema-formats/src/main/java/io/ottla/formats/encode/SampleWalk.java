@@ -1,12 +1,12 @@
 package io.ottla.formats.encode;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.text.Printing;
 import io.ottla.registry.format.TooLargeException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Bounds the walk through a schema that makes one sample. Types may contain themselves, or double at each level.
@@ -37,8 +37,8 @@ public final class SampleWalk<T> {
         path.push(type);
         JsonNode made = value.get();
         path.pop();
-        spend(made.asText().length());
-        made.fieldNames().forEachRemaining(name -> spend(name.length()));
+        spend(Printing.literal(made).length());
+        made.propertyNames().forEach(name -> spend(name.length()));
         return made;
     }
 

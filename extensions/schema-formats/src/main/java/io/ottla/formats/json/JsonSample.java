@@ -1,9 +1,5 @@
 package io.ottla.formats.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.formats.encode.SampleWalk;
 import io.ottla.formats.json.model.Kind;
 import io.ottla.formats.json.model.Measure;
@@ -15,6 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Makes one sample by types, listed values, bounds and first branches. It ignores other rules, such as patterns. */
 final class JsonSample {
@@ -67,7 +67,7 @@ final class JsonSample {
             case NULL -> NODES.nullNode();
             case BOOLEAN -> NODES.booleanNode(false);
             case INTEGER, FRACTION -> NODES.numberNode(nearZero(Measure.VALUE, rules));
-            case STRING -> NODES.textNode("x".repeat(walk.spend(Math.max(0, nearZero(Measure.LENGTH, rules)))));
+            case STRING -> NODES.stringNode("x".repeat(walk.spend(Math.max(0, nearZero(Measure.LENGTH, rules)))));
             case ARRAY -> items(rules);
             case OBJECT -> properties(rules);
         };

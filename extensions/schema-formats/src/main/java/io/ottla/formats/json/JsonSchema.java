@@ -1,6 +1,5 @@
 package io.ottla.formats.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.encode.Encoding;
 import io.ottla.formats.json.check.Allowance;
 import io.ottla.formats.json.check.Validator;
@@ -32,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** A JSON Schema with its imports. */
 final class JsonSchema implements ParsedSchema {

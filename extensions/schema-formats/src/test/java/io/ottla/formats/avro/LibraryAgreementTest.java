@@ -2,7 +2,6 @@ package io.ottla.formats.avro;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ottla.registry.format.Direction;
 import io.ottla.registry.format.Effort;
 import io.ottla.registry.format.InvalidSchemaException;
@@ -32,6 +31,7 @@ import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.io.Encoder;
 import org.apache.avro.io.EncoderFactory;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 /** Compares our reading, comparing and decoding with Apache Avro's, on random schemas and values. */
 class LibraryAgreementTest {

@@ -1,9 +1,5 @@
 package io.ottla.formats.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +7,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Makes schemas of draft 2020-12 and values from a small world, so that they often meet. No schema has a default. */
 final class RandomJson {
@@ -76,7 +76,7 @@ final class RandomJson {
         return switch (random.nextInt(6)) {
             case 0 -> NODES.nullNode();
             case 1 -> NODES.booleanNode(random.nextBoolean());
-            case 2, 3 -> NODES.textNode(pick(NAMES));
+            case 2, 3 -> NODES.stringNode(pick(NAMES));
             default -> NODES.numberNode(new BigDecimal(pick(NUMBERS)));
         };
     }
@@ -113,13 +113,15 @@ final class RandomJson {
                 keyword,
                 switch (keyword) {
                     case "type" ->
-                        random.nextBoolean() ? NODES.textNode(pick(TYPES)) : several(() -> NODES.textNode(pick(TYPES)));
+                        random.nextBoolean()
+                                ? NODES.stringNode(pick(TYPES))
+                                : several(() -> NODES.stringNode(pick(TYPES)));
                     case "enum" -> several(this::scalar);
                     case "const" -> scalar();
                     case "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum" ->
                         NODES.numberNode(new BigDecimal(pick(NUMBERS)));
                     case "multipleOf" -> NODES.numberNode(new BigDecimal(pick(NUMBERS.subList(0, 5))));
-                    case "pattern" -> NODES.textNode(pick(PATTERNS));
+                    case "pattern" -> NODES.stringNode(pick(PATTERNS));
                     case "required" -> NODES.arrayNode().add(pick(NAMES));
                     case "dependentRequired" ->
                         named(NAMES, () -> NODES.arrayNode().add(pick(NAMES)));

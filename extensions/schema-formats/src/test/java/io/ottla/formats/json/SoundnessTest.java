@@ -5,7 +5,6 @@ import static io.ottla.formats.json.Schemas.parse;
 import static io.ottla.formats.json.Schemas.problems;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.registry.format.ParsedSchema;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A reader that is called compatible accepts the writer's values. Defaults are the one exception, and are left out. */
 class SoundnessTest {

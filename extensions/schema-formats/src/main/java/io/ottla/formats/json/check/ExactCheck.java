@@ -1,6 +1,5 @@
 package io.ottla.formats.json.check;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.model.Rule;
 import io.ottla.formats.json.pattern.Regex;
 import io.ottla.formats.json.text.Printing;
@@ -9,6 +8,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A rule that is checked without networknt. That library rounds large numbers, writes 1e999999999 out in full, tells
@@ -51,7 +51,7 @@ record ExactCheck(BiPredicate<JsonNode, LongConsumer> passes, String complaint) 
 
     static ExactCheck of(Regex regex) {
         return new ExactCheck(
-                (value, meter) -> !value.isTextual() || regex.finds(value.textValue(), meter),
+                (value, meter) -> !value.isString() || regex.finds(value.stringValue(), meter),
                 "does not match the pattern " + Printing.quoted(regex.source()));
     }
 

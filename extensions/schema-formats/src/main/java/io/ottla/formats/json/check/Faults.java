@@ -51,7 +51,8 @@ final class Faults {
             case "minLength", "maxLength", "minItems", "maxItems", "minProperties", "maxProperties" ->
                 "is past the " + key + " of " + first;
             case "propertyNames" -> "has the property '" + first + "', whose name " + arguments[1];
-            case "contains.min" -> "must have at least " + first + " of the items that 'contains' describes";
+            case "contains", "contains.min" ->
+                "must have at least " + first + " of the items that 'contains' describes";
             case "contains.max" -> "must have at most " + first + " of the items that 'contains' describes";
             case "oneOf", "oneOf.indexes" -> "must fit exactly one alternative of 'oneOf', but fits " + first;
             case "not" -> "fits the schema in 'not'";

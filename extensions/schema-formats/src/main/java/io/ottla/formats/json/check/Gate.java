@@ -1,8 +1,5 @@
 package io.ottla.formats.json.check;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaContext;
@@ -11,6 +8,9 @@ import com.networknt.schema.keyword.AbstractKeywordValidator;
 import com.networknt.schema.keyword.Keyword;
 import com.networknt.schema.keyword.KeywordValidator;
 import com.networknt.schema.path.NodePath;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.StringNode;
 
 /** The keyword by which networknt calls back for a subschema. */
 final class Gate implements Keyword {
@@ -22,7 +22,7 @@ final class Gate implements Keyword {
     }
 
     /** The keyword's value. It poses as a string, since networknt prints subschemas into its errors. */
-    private static final class Carrier extends TextNode {
+    private static final class Carrier extends StringNode {
         private final transient Passage passage;
 
         Carrier(Passage passage) {

@@ -1,9 +1,5 @@
 package io.ottla.formats.json.check;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.formats.json.model.Kind;
 import io.ottla.formats.json.model.Measure;
 import io.ottla.formats.json.model.Node;
@@ -14,6 +10,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Divides the rules of a node into a schema for networknt and {@linkplain ExactCheck exact checks}. */
 final class Rendering {

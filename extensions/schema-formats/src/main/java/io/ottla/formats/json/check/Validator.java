@@ -1,6 +1,5 @@
 package io.ottla.formats.json.check;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.Schema;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import tools.jackson.databind.JsonNode;
 
 /** Checks values against nodes, which it prepares at their first use. Any thread may use it. */
 public final class Validator {
@@ -153,8 +153,8 @@ public final class Validator {
     }
 
     private static long stepsOfSize(JsonNode value) {
-        if (value.isTextual()) {
-            return value.textValue().length() / CHARACTERS_A_STEP;
+        if (value.isString()) {
+            return value.stringValue().length() / CHARACTERS_A_STEP;
         }
         if (value.isBigDecimal()) {
             long units = value.decimalValue().precision() / DIGITS_A_STEP;
@@ -166,7 +166,7 @@ public final class Validator {
     /** For the keywords "unevaluated...", networknt notes what each subschema has seen, and reads the notes again and again. */
     private static long stepsOfNotes(ExecutionContext context, JsonNode value, NodePath at) {
         boolean takesNotes = context.isUnevaluatedPropertiesPresent() || context.isUnevaluatedItemsPresent();
-        if (!takesNotes || !value.isContainerNode()) {
+        if (!takesNotes || !value.isContainer()) {
             return 0;
         }
         long notes =

@@ -1,6 +1,5 @@
 package io.ottla.formats.json.compare;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.model.Kind;
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.model.Rule;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /** What is known about one value of the writer. {@link Cases} makes each case once, so they are compared by identity. */
 final class Case {

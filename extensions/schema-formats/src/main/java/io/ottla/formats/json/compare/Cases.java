@@ -1,8 +1,5 @@
 package io.ottla.formats.json.compare;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.NullNode;
 import io.ottla.formats.json.model.Kind;
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.model.Rule;
@@ -19,6 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.NullNode;
 
 /** Makes cases, and splits them. */
 final class Cases {

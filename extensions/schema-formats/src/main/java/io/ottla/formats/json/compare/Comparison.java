@@ -1,6 +1,5 @@
 package io.ottla.formats.json.compare;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.check.Validator;
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.pattern.TooCostlyException;
@@ -9,6 +8,7 @@ import io.ottla.registry.format.Effort;
 import io.ottla.registry.format.Incompatibility;
 import io.ottla.registry.format.TooLargeException;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** One comparison of two schemas, with the memory that its parts share. Owned by the request's thread. */
 public final class Comparison {

@@ -1,6 +1,5 @@
 package io.ottla.formats.json.compare;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.compare.Proofs.Goal;
 import io.ottla.formats.json.compare.Proofs.Question;
 import io.ottla.formats.json.model.Kind;
@@ -12,6 +11,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /** Proves that a reader accepts each value of a case. The methods return the problems, so an empty list is a proof. */
 final class Inclusion {

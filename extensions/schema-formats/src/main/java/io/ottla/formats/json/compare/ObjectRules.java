@@ -1,6 +1,5 @@
 package io.ottla.formats.json.compare;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.ottla.formats.json.model.Kind;
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.model.Rule;
@@ -14,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import tools.jackson.databind.node.StringNode;
 
 /** Proves the reader's rules about objects. */
 final class ObjectRules {
@@ -147,7 +147,7 @@ final class ObjectRules {
                 || writer.rules(Rule.Properties.class).stream()
                         .filter(Ranges::isClosed)
                         .anyMatch(closed -> closed.named().keySet().stream()
-                                .allMatch(name -> comparison.accepts(reader.name(), TextNode.valueOf(name))));
+                                .allMatch(name -> comparison.accepts(reader.name(), StringNode.valueOf(name))));
         return isKept ? Problems.NONE : wording.undecided("propertyNames");
     }
 
@@ -166,7 +166,7 @@ final class ObjectRules {
     private List<Node> schemasOf(Case writer, String name) {
         comparison.effort.spend(writer.rules.size() / 4);
         for (Rule.PropertyNames rule : writer.rules(Rule.PropertyNames.class)) {
-            if (!comparison.accepts(rule.name(), TextNode.valueOf(name))) {
+            if (!comparison.accepts(rule.name(), StringNode.valueOf(name))) {
                 return List.of(Node.NEVER);
             }
         }

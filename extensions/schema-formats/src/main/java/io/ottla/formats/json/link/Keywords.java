@@ -1,6 +1,5 @@
 package io.ottla.formats.json.link;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.model.Rule;
 import io.ottla.formats.json.pattern.Regex;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.PatternSyntaxException;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the keywords of one subschema by their types. A faulty one is refused in a new schema, and skipped in a stored one. */
 final class Keywords {
@@ -55,7 +55,7 @@ final class Keywords {
     }
 
     Optional<String> text(String keyword) throws InvalidSchemaException {
-        return get(keyword, JsonNode::isTextual, "a string").map(JsonNode::textValue);
+        return get(keyword, JsonNode::isString, "a string").map(JsonNode::stringValue);
     }
 
     /** No string, array or object reaches the largest int, so larger counts mean the same. */
@@ -123,7 +123,7 @@ final class Keywords {
     }
 
     static boolean isNames(JsonNode value) {
-        return isListOf(value, JsonNode::isTextual);
+        return isListOf(value, JsonNode::isString);
     }
 
     static boolean isListOf(JsonNode value, Predicate<JsonNode> isValid) {

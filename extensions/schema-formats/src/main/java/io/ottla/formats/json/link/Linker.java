@@ -1,6 +1,5 @@
 package io.ottla.formats.json.link;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.link.Place.Resource;
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.model.Rule;
@@ -19,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Builds the graph of a schema. The target of a {@code $dynamicRef} depends on the way to it, so a place becomes one

@@ -1,6 +1,5 @@
 package io.ottla.formats.json.link;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.text.BadJsonException;
 import io.ottla.formats.json.text.JsonText;
 import io.ottla.registry.format.Footprint;
@@ -10,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** The schemas of the drafts themselves. The build copies them from networknt's jar into this package. */
 final class MetaSchemas {

@@ -1,6 +1,5 @@
 package io.ottla.formats.json.link;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.registry.format.Footprint;
 import io.ottla.registry.format.Outline;
 import java.util.ArrayDeque;
@@ -10,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the references that lead out of a schema's text. */
 public final class Outlines {
@@ -32,7 +32,7 @@ public final class Outlines {
             Subschemas.of(json).forEach(one -> waiting.add(one.getValue()));
             for (String keyword : List.of("$ref", "$dynamicRef")) {
                 place.get(keyword)
-                        .map(JsonNode::textValue)
+                        .flatMap(JsonNode::stringValueOpt)
                         .ifPresent(reference -> places.find(place.resource, reference)
                                 .ifPresentOrElse(waiting::add, () -> needed.add(Addresses.withoutFragment(reference))));
             }

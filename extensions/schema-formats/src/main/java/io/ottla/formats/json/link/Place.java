@@ -1,10 +1,10 @@
 package io.ottla.formats.json.link;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.text.Printing;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** An object in a text that is used as a schema. Places are compared by identity. */
 final class Place {

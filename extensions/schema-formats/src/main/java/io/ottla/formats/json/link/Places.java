@@ -1,7 +1,5 @@
 package io.ottla.formats.json.link;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.link.Place.Document;
 import io.ottla.formats.json.link.Place.Resource;
 import io.ottla.formats.json.text.Printing;
@@ -15,6 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
 
 /** The subschemas of a schema and its imports, with their addresses and anchors. A reference can reach only
  * these, and the {@link MetaSchemas}.
@@ -163,24 +163,28 @@ final class Places {
         footprint.borrow(PLACE_BYTES);
         byJson.put(json, place);
         resource.anchors.putIfAbsent(Addresses.fragmentOf(idOf(json, resource.draft)), json);
-        place.get("$anchor").map(JsonNode::textValue).ifPresent(name -> resource.anchors.putIfAbsent(name, json));
-        place.get("$dynamicAnchor").map(JsonNode::textValue).ifPresent(name -> {
+        place.get("$anchor")
+                .flatMap(JsonNode::stringValueOpt)
+                .ifPresent(name -> resource.anchors.putIfAbsent(name, json));
+        place.get("$dynamicAnchor").flatMap(JsonNode::stringValueOpt).ifPresent(name -> {
             resource.anchors.putIfAbsent(name, json);
             resource.dynamicAnchors.putIfAbsent(name, json);
         });
         if (of(resource.json) == place
-                && place.get("$recursiveAnchor").filter(JsonNode::booleanValue).isPresent()) {
+                && place.get("$recursiveAnchor")
+                        .filter(flag -> flag.booleanValue(false))
+                        .isPresent()) {
             resource.dynamicAnchors.put("", json);
         }
         Subschemas.of(json).forEach(one -> addBelow(place, one.getKey(), one.getValue()));
     }
 
     private static Draft draftOf(JsonNode json, Draft inherited) {
-        return Draft.at(json.path("$schema").asText("")).orElse(inherited);
+        return Draft.at(json.path("$schema").asString("")).orElse(inherited);
     }
 
     private static String idOf(JsonNode json, Draft draft) {
         JsonNode id = json.has("$id") || !draft.knows("id") ? json.path("$id") : json.path("id");
-        return id.isTextual() ? id.textValue() : "";
+        return id.isString() ? id.stringValue() : "";
     }
 }

@@ -1,6 +1,5 @@
 package io.ottla.formats.json.link;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.model.Kind;
 import io.ottla.formats.json.model.Measure;
 import io.ottla.formats.json.model.Measure.End;
@@ -21,6 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Turns the keywords of one subschema into rules. Annotations, {@code format} among them, and unknown keywords give none. */
 final class RuleReader {
@@ -75,7 +75,7 @@ final class RuleReader {
 
     private void readTypes() throws InvalidSchemaException {
         Predicate<JsonNode> isName =
-                name -> name.isTextual() && !Kind.named(name.textValue()).isEmpty();
+                name -> name.isString() && !Kind.named(name.stringValue()).isEmpty();
         keywords.get(
                         "type",
                         type -> isName.test(type) || (Keywords.isListOf(type, isName) && !type.isEmpty()),
@@ -83,7 +83,7 @@ final class RuleReader {
                 .ifPresent(type -> {
                     Set<Kind> kinds = EnumSet.noneOf(Kind.class);
                     (type.isArray() ? type.valueStream() : Stream.of(type))
-                            .forEach(name -> kinds.addAll(Kind.named(name.textValue())));
+                            .forEach(name -> kinds.addAll(Kind.named(name.stringValue())));
                     rules.add(new Rule.Types(kinds));
                 });
     }
@@ -91,7 +91,10 @@ final class RuleReader {
     private void readScalars() throws InvalidSchemaException {
         keywords.any("const").ifPresent(value -> addValues(List.of(value)));
         keywords.get("enum", JsonNode::isArray, "a list").ifPresent(this::addValues);
-        keywords.get("multipleOf", value -> value.decimalValue().signum() > 0, "a number above 0")
+        keywords.get(
+                        "multipleOf",
+                        value -> value.isNumber() && value.decimalValue().signum() > 0,
+                        "a number above 0")
                 .ifPresent(divisor -> rules.add(new Rule.MultipleOf(divisor.decimalValue())));
         Optional<String> pattern = keywords.text("pattern");
         if (pattern.isPresent()) {
@@ -109,7 +112,7 @@ final class RuleReader {
     private void readBounds(End end, String exclusiveKeyword) throws InvalidSchemaException {
         Optional<JsonNode> exclusive =
                 keywords.get(exclusiveKeyword, value -> value.isNumber() || value.isBoolean(), "a number");
-        boolean isExclusive = exclusive.filter(JsonNode::booleanValue).isPresent();
+        boolean isExclusive = exclusive.filter(flag -> flag.booleanValue(false)).isPresent();
         keywords.get(Measure.VALUE.keyword(end), JsonNode::isNumber, "a number")
                 .ifPresent(limit -> rules.add(new Rule.Bound(Measure.VALUE, end, limit.decimalValue(), isExclusive)));
         exclusive
@@ -135,7 +138,7 @@ final class RuleReader {
         int max = keywords.count("maxContains").orElse(Integer.MAX_VALUE);
         keywords.schema("contains").ifPresent(item -> rules.add(new Rule.Contains(item, min, max)));
         keywords.get("uniqueItems", JsonNode::isBoolean, "true or false")
-                .filter(JsonNode::booleanValue)
+                .filter(flag -> flag.booleanValue(false))
                 .ifPresent(unique -> rules.add(new Rule.UniqueItems()));
         keywords.schema("unevaluatedItems").ifPresent(node -> rules.add(new Rule.Unevaluated(Kind.ARRAY, node)));
     }
@@ -165,7 +168,7 @@ final class RuleReader {
 
     private static Rule required(JsonNode names, Map<String, Node> declared) {
         Set<String> set = new LinkedHashSet<>();
-        names.forEach(name -> set.add(name.textValue()));
+        names.forEach(name -> set.add(name.stringValue()));
         return new Rule.Required(set, declared);
     }
 
@@ -208,6 +211,6 @@ final class RuleReader {
     }
 
     private static boolean isTrue(JsonNode schema) {
-        return schema.booleanValue() || (schema.isObject() && schema.isEmpty());
+        return schema.booleanValue(false) || (schema.isObject() && schema.isEmpty());
     }
 }

@@ -1,10 +1,10 @@
 package io.ottla.formats.json.link;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the subschemas of a schema. Other objects, such as a default, are data even if they look like a schema. */
 final class Subschemas {

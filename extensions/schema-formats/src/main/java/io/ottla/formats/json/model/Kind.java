@@ -1,12 +1,12 @@
 package io.ottla.formats.json.model;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /** The kinds of values. Each value has exactly one, so JSON Schema's "number" is two kinds. */
 public enum Kind {

@@ -1,6 +1,5 @@
 package io.ottla.formats.json.model;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.formats.json.model.Measure.End;
 import io.ottla.formats.json.pattern.Regex;
 import java.math.BigDecimal;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** One demand of a schema. Keywords that only have a meaning together are one rule. */
 public sealed interface Rule {

@@ -1,28 +1,28 @@
 package io.ottla.formats.json.text;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.DecimalNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.registry.format.Footprint;
 import io.ottla.registry.format.Limits;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.DecimalNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads texts that are exactly one JSON value, after an optional byte order mark. */
 public final class JsonText {
@@ -40,7 +40,7 @@ public final class JsonText {
             "( \\(start marker| \\(for \\w+ starting|: enable `| \\(not recognized as one| \\(consider).*");
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
-            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNameLength(Integer.MAX_VALUE)
                     .maxNumberLength(Integer.MAX_VALUE)
@@ -48,7 +48,7 @@ public final class JsonText {
             .build();
 
     private interface Reading<T> {
-        T from(JsonParser parser) throws IOException, BadJsonException;
+        T from(JsonParser parser) throws BadJsonException;
     }
 
     /** What a text is read as. */
@@ -76,7 +76,7 @@ public final class JsonText {
                 int bytes = token.isStructEnd() ? 0 : token == JsonToken.START_OBJECT ? OBJECT_BYTES : TOKEN_BYTES;
                 footprint.keep(bytes);
                 footprint.borrow(bytes);
-            } while (!parser.getParsingContext().inRoot() && parser.nextToken() != null);
+            } while (!parser.streamReadContext().inRoot() && parser.nextToken() != null);
             return null;
         });
     }
@@ -131,7 +131,8 @@ public final class JsonText {
 
     private static <T> T whole(CharBuffer text, Reading<T> reading) throws BadJsonException {
         int start = !text.isEmpty() && text.get(0) == BYTE_ORDER_MARK ? 1 : 0;
-        try (JsonParser parser = FACTORY.createParser(text.array(), start, text.length() - start)) {
+        try (JsonParser parser =
+                FACTORY.createParser(ObjectReadContext.empty(), text.array(), start, text.length() - start)) {
             if (parser.nextToken() == null) {
                 throw BadJsonException.malformed("is empty");
             }
@@ -140,26 +141,24 @@ public final class JsonText {
                 throw notJson(parser.currentTokenLocation(), "A second value follows the first");
             }
             return result;
-        } catch (JsonProcessingException malformed) {
+        } catch (JacksonException malformed) {
             throw notJson(
                     malformed.getLocation(),
                     ADVICE.matcher(malformed.getOriginalMessage()).replaceFirst(""));
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
         }
     }
 
-    private static BadJsonException notJson(JsonLocation at, String cause) {
+    private static BadJsonException notJson(TokenStreamLocation at, String cause) {
         String place = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
         return BadJsonException.malformed("is not JSON" + place + ": " + Printing.printable(cause));
     }
 
-    private static JsonNode tree(JsonParser parser, Use use) throws IOException, BadJsonException {
+    private static JsonNode tree(JsonParser parser, Use use) throws BadJsonException {
         checkNesting(parser);
         JsonToken token = parser.currentToken();
         if (token == JsonToken.START_OBJECT) {
             ObjectNode object = NODES.objectNode();
-            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            for (String name = parser.nextName(); name != null; name = parser.nextName()) {
                 parser.nextToken();
                 if (object.replace(name, tree(parser, use)) != null && use != Use.SCHEMA) {
                     throw BadJsonException.malformed("has the property " + Printing.quoted(name) + " twice");
@@ -178,24 +177,24 @@ public final class JsonText {
             JsonNode number = number(parser);
             boolean isNegativeZero = use == Use.INPUT
                     && number.decimalValue().signum() == 0
-                    && parser.getText().startsWith("-");
+                    && parser.getString().startsWith("-");
             return isNegativeZero ? NODES.numberNode(-0.0) : number;
         }
         if (token.isBoolean()) {
             return NODES.booleanNode(token == JsonToken.VALUE_TRUE);
         }
-        return token == JsonToken.VALUE_NULL ? NODES.nullNode() : NODES.textNode(parser.getText());
+        return token == JsonToken.VALUE_NULL ? NODES.nullNode() : NODES.stringNode(parser.getString());
     }
 
-    private static JsonNode number(JsonParser parser) throws IOException, BadJsonException {
-        if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT && parser.getTextLength() <= LONG_DIGITS) {
+    private static JsonNode number(JsonParser parser) throws BadJsonException {
+        if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT && parser.getStringLength() <= LONG_DIGITS) {
             return NODES.numberNode(parser.getLongValue());
         }
-        if (parser.getTextLength() > 2 * DIGITS_MAX) {
+        if (parser.getStringLength() > 2 * DIGITS_MAX) {
             throw hugeNumber();
         }
         try {
-            BigDecimal number = new BigDecimal(parser.getText());
+            BigDecimal number = new BigDecimal(parser.getString());
             if (number.precision() > DIGITS_MAX || Math.abs(number.precision() - 1L - number.scale()) > EXPONENT_MAX) {
                 throw hugeNumber();
             }
@@ -210,23 +209,23 @@ public final class JsonText {
                 "has a number with more than " + DIGITS_MAX + " digits, or with an exponent past " + EXPONENT_MAX);
     }
 
-    private static String copy(JsonParser parser) throws IOException, BadJsonException {
+    private static String copy(JsonParser parser) throws BadJsonException {
         StringWriter line = new StringWriter();
-        try (JsonGenerator out = FACTORY.createGenerator(line)) {
+        try (JsonGenerator out = FACTORY.createGenerator(ObjectWriteContext.empty(), line)) {
             do {
                 checkNesting(parser);
                 if (parser.currentToken().isNumeric()) {
-                    out.writeNumber(parser.getText());
+                    out.writeNumber(parser.getString());
                 } else {
                     out.copyCurrentEvent(parser);
                 }
-            } while (!parser.getParsingContext().inRoot() && parser.nextToken() != null);
+            } while (!parser.streamReadContext().inRoot() && parser.nextToken() != null);
         }
         return line.toString();
     }
 
     private static void checkNesting(JsonParser parser) throws BadJsonException {
-        if (parser.getParsingContext().getNestingDepth() > Limits.NESTING_MAX) {
+        if (parser.streamReadContext().getNestingDepth() > Limits.NESTING_MAX) {
             throw BadJsonException.pastLimit("has more than " + Limits.NESTING_MAX + " levels");
         }
     }

@@ -1,13 +1,13 @@
 package io.ottla.formats.json.text;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.DecimalNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.io.JsonStringEncoder;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.DecimalNode;
 
 /** Prints JSON values without blanks. */
 public final class Printing {
@@ -42,6 +42,11 @@ public final class Printing {
     /** Returns the same text for all equal values: members are sorted, and 1.0 is 1. */
     public static String canonical(JsonNode value) {
         return new Printing(Form.CANONICAL).whole(value);
+    }
+
+    /** Returns a string without quotes, a number, true, false or null as it is written, and "" for any other value. */
+    public static String literal(JsonNode value) {
+        return value.isNull() ? "null" : value.asString("");
     }
 
     /** Returns the start of a user's text, for a message. */
@@ -98,13 +103,13 @@ public final class Printing {
                 print(value.get(i));
             }
             out.append(']');
-        } else if (value.isTextual()) {
-            printString(value.textValue());
+        } else if (value.isString()) {
+            printString(value.stringValue());
         } else if (value.isBigDecimal() && form == Form.CANONICAL) {
             BigDecimal number = value.decimalValue().stripTrailingZeros();
             out.append(number.scale() < 0 && number.scale() >= -PLAIN_ZEROS_MAX ? number.setScale(0) : number);
         } else {
-            out.append(value.asText());
+            out.append(literal(value));
         }
     }
 

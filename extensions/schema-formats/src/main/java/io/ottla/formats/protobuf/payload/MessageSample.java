@@ -1,12 +1,12 @@
 package io.ottla.formats.protobuf.payload;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.ottla.formats.encode.SampleWalk;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Makes one sample in the form that {@link MessageWriter} reads. It has the first field of each oneof. */
 final class MessageSample {
@@ -28,9 +28,9 @@ final class MessageSample {
 
     private JsonNode wellKnown(WellKnown kind, Descriptor type) {
         return switch (kind) {
-            case TIMESTAMP -> NODES.textNode("2030-01-31T14:30:00Z");
-            case DURATION -> NODES.textNode("1.5s");
-            case FIELD_MASK -> NODES.textNode("");
+            case TIMESTAMP -> NODES.stringNode("2030-01-31T14:30:00Z");
+            case DURATION -> NODES.stringNode("1.5s");
+            case FIELD_MASK -> NODES.stringNode("");
             case WRAPPER -> single(type.getFields().getFirst());
             case ANY, STRUCT -> type.getName().equals("ListValue") ? NODES.arrayNode() : NODES.objectNode();
         };
@@ -59,11 +59,11 @@ final class MessageSample {
             case INT, LONG -> NODES.numberNode(0);
             case FLOAT, DOUBLE -> NODES.numberNode(0.5);
             case BOOLEAN -> NODES.booleanNode(false);
-            case STRING, BYTE_STRING -> NODES.textNode("");
+            case STRING, BYTE_STRING -> NODES.stringNode("");
             case ENUM -> {
                 String name = field.getEnumType().getValues().getFirst().getName();
                 walk.spend(name.length());
-                yield NODES.textNode(name);
+                yield NODES.stringNode(name);
             }
             case MESSAGE -> message(field.getMessageType());
         };

@@ -1,8 +1,5 @@
 package io.ottla.formats.protobuf.payload;
 
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -23,6 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes one record by Protobuf's mapping from JSON, the reverse of {@link JsonWriter}. Like generated code, it orders
@@ -180,7 +180,7 @@ final class MessageWriter {
             return Whole.INT32.of(given);
         }
         EnumValueDescriptor value =
-                given.json().isTextual() ? type.findValueByName(given.json().textValue()) : null;
+                given.json().isString() ? type.findValueByName(given.json().stringValue()) : null;
         if (value == null) {
             throw given.mustBe(
                     "one of " + Given.listed(type.getValues().stream().map(EnumValueDescriptor::getName)));

@@ -1,7 +1,5 @@
 package io.ottla.formats.protobuf.payload;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.ottla.formats.encode.Given;
 import io.ottla.registry.format.UnencodableException;
@@ -13,6 +11,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Turns the JSON of a {@link WellKnown} type into the values of its fields, by their numbers. */
 final class WellKnownInput {

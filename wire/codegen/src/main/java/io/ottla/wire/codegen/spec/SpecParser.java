@@ -1,10 +1,5 @@
 package io.ottla.wire.codegen.spec;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Parses Kafka's specs of messages, which are JSON files with {@code //} comments. It refuses unknown keys, so that no
@@ -48,7 +48,7 @@ public final class SpecParser {
             "fields");
 
     private final ObjectMapper mapper =
-            JsonMapper.builder().enable(JsonParser.Feature.ALLOW_COMMENTS).build();
+            JsonMapper.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).build();
 
     /**
      * Parses a spec.
@@ -59,7 +59,7 @@ public final class SpecParser {
     public MessageSpec parse(String fileName, String text) {
         try {
             return message(fileName, mapper.readTree(text));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new SpecException(fileName + ": " + e.getOriginalMessage(), e);
         } catch (SpecException e) {
             throw new SpecException(fileName + ": " + e.getMessage(), e);
@@ -78,13 +78,13 @@ public final class SpecParser {
             addStruct(structs, required(common, "name"), versions, fields(common, versions, structs));
         }
         List<String> listeners = new ArrayList<>();
-        node.path("listeners").forEach(listener -> listeners.add(listener.asText()));
+        node.path("listeners").forEach(listener -> listeners.add(listener.asString()));
         MessageSpec spec = new MessageSpec(
                 fileName,
                 node.has("apiKey") ? OptionalInt.of(node.get("apiKey").asInt()) : OptionalInt.empty(),
                 kind(required(node, "type")),
                 valid,
-                Versions.parse(node.path("flexibleVersions").asText("none")),
+                Versions.parse(node.path("flexibleVersions").asString("none")),
                 node.path("latestVersionUnstable").asBoolean(false),
                 listeners,
                 new StructSpec(name, valid, fields),
@@ -131,7 +131,7 @@ public final class SpecParser {
                 tagged,
                 node.path("tag").asInt(-1),
                 optionalVersions(node, "flexibleVersions"),
-                node.hasNonNull("default") ? node.get("default").asText() : "",
+                node.hasNonNull("default") ? node.get("default").asString() : "",
                 node.path("ignorable").asBoolean(false));
     }
 
@@ -143,11 +143,11 @@ public final class SpecParser {
 
     private static String required(JsonNode node, String key) {
         JsonNode value = node.get(key);
-        if (value == null || !value.isTextual()) {
+        if (value == null || !value.isString()) {
             throw new SpecException(
-                    "\"" + key + "\" is missing in " + node.path("name").asText("the message"));
+                    "\"" + key + "\" is missing in " + node.path("name").asString("the message"));
         }
-        return value.asText();
+        return value.asString();
     }
 
     private static Optional<Versions> optionalVersions(JsonNode node, String key) {
@@ -155,7 +155,7 @@ public final class SpecParser {
     }
 
     private static void rejectUnknownKeys(JsonNode node, Set<String> known) {
-        for (String key : (Iterable<String>) node::fieldNames) {
+        for (String key : node.propertyNames()) {
             if (!known.contains(key)) {
                 throw new SpecException("unknown key \"" + key + "\"");
             }
