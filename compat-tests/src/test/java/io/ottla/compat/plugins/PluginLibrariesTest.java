@@ -52,7 +52,10 @@ class PluginLibrariesTest {
     private static Map<String, String> versions(Path folder) throws IOException {
         Map<String, String> versions = new TreeMap<>();
         try (Stream<Path> files = Files.list(folder)) {
-            files.map(file -> JAR.matcher(file.getFileName().toString()))
+            files.map(file -> file.getFileName().toString())
+                    // Jackson 3 has other packages than Kafka's Jackson 2, so both lie side by side.
+                    .filter(name -> !name.startsWith("jackson-core-3."))
+                    .map(JAR::matcher)
                     .filter(Matcher::matches)
                     .forEach(jar -> versions.put(jar.group(1), jar.group(2)));
         }
