@@ -204,6 +204,41 @@
                     <exclude>META-INF/**</exclude>
                   </excludes>
                 </filter>
+                <!-- Reading keys needs a quarter of Bouncy Castle's 9 MB. ReducedLibrariesTest names any missing class. -->
+                <filter>
+                  <artifact>org.bouncycastle:*</artifact>
+                  <includes>
+                    <include>org/bouncycastle/asn1/*</include>
+                    <include>org/bouncycastle/asn1/gm/*</include>
+                    <include>org/bouncycastle/asn1/nist/*</include>
+                    <include>org/bouncycastle/asn1/pkcs/*</include>
+                    <include>org/bouncycastle/asn1/sec/*</include>
+                    <include>org/bouncycastle/asn1/x509/*</include>
+                    <include>org/bouncycastle/asn1/x9/*</include>
+                    <include>org/bouncycastle/crypto/*</include>
+                    <include>org/bouncycastle/crypto/constraints/*</include>
+                    <include>org/bouncycastle/crypto/digests/*</include>
+                    <include>org/bouncycastle/crypto/engines/*</include>
+                    <include>org/bouncycastle/crypto/generators/*</include>
+                    <include>org/bouncycastle/crypto/io/*</include>
+                    <include>org/bouncycastle/crypto/macs/*</include>
+                    <include>org/bouncycastle/crypto/modes/**</include>
+                    <include>org/bouncycastle/crypto/paddings/*</include>
+                    <include>org/bouncycastle/crypto/params/*</include>
+                    <include>org/bouncycastle/crypto/util/*</include>
+                    <include>org/bouncycastle/internal/asn1/**</include>
+                    <include>org/bouncycastle/math/*</include>
+                    <include>org/bouncycastle/math/ec/*</include>
+                    <include>org/bouncycastle/math/ec/endo/*</include>
+                    <include>org/bouncycastle/math/ec/rfc*/*</include>
+                    <include>org/bouncycastle/math/field/*</include>
+                    <include>org/bouncycastle/math/raw/*</include>
+                    <include>org/bouncycastle/openssl/*</include>
+                    <include>org/bouncycastle/openssl/bc/*</include>
+                    <include>org/bouncycastle/operator/*</include>
+                    <include>org/bouncycastle/util/**</include>
+                  </includes>
+                </filter>
                 <filter>
                   <artifact>io.netty:netty-codec-http</artifact>
                   <excludes>
