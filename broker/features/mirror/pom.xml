@@ -19,7 +19,7 @@
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-broker-status</artifactId>
+      <artifactId>ottla-broker-part</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

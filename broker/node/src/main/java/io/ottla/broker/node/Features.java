@@ -1,7 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.console.wiring.ConsoleFeature;
-import io.ottla.broker.metrics.prometheus.wiring.MetricsFeature;
+import io.ottla.broker.metrics.wiring.MetricsFeature;
 import io.ottla.broker.mirror.wiring.MirrorFeature;
 import io.ottla.broker.part.Feature;
 import io.ottla.broker.plugins.wiring.PluginsFeature;

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * The places where the core calls a feature. Parts add to the hooks on the thread that starts the node. The core reads
- * the first two hooks when it binds its listeners, and the others when it makes its handlers.
+ * the gatekeeper and the probe when it binds its listeners, and the other hooks when it makes its handlers.
  */
 public final class Hooks {
     private Gatekeeper gatekeeper = Gatekeeper.NONE;
@@ -32,6 +32,7 @@ public final class Hooks {
     private final Map<String, Supplier<NewTopic>> plannedTopics = new HashMap<>();
     private final List<AutoCreation.Reservation> reservations = new ArrayList<>();
     private final Map<ApiKey, BooleanSupplier> offers = new EnumMap<>(ApiKey.class);
+    private final List<Figures> figures = new ArrayList<>();
 
     public void guardClientsBy(Gatekeeper only) {
         gatekeeper = only;
@@ -87,6 +88,15 @@ public final class Hooks {
 
     public AutoCreation autoCreation(TopicCreator creator, AutoCreation.Defaults defaults) {
         return new AutoCreation(creator, defaults, Map.copyOf(plannedTopics), List.copyOf(reservations));
+    }
+
+    /** Offers metrics to the parts that serve them. Those parts take the metrics in {@link BrokerPart#watch} or later. */
+    public void show(Figures ofPart) {
+        figures.add(ofPart);
+    }
+
+    public List<Figures> figures() {
+        return List.copyOf(figures);
     }
 
     /** Lets ApiVersions list an API only while a condition holds. I/O loops test the condition. */

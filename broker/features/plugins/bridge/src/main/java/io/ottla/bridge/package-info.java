@@ -1,6 +1,5 @@
 /**
- * Runs plug-ins that were written for Kafka. A node loads this package only if its settings name one, except for
- * {@link io.ottla.broker.text.Distribution}, which also finds the jars of S3 and of the schemas' formats.
+ * Runs plug-ins that were written for Kafka. A node loads this package only if its settings name one.
  *
  * <pre>
  *   the broker's class loader           │  PluginLoader: tools/, CLASSPATH, plugins/

@@ -2,6 +2,7 @@ package io.ottla.broker.metrics.jmx;
 
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.meter.BeanValue;
 import io.ottla.broker.meter.MetricsRegistry;
 import io.ottla.broker.net.BoundListener;
 import io.ottla.broker.net.NetworkProbe;
@@ -9,8 +10,6 @@ import io.ottla.broker.net.dispatch.RequestProbe;
 import io.ottla.broker.net.dispatch.quota.QuotaProbe;
 import io.ottla.broker.peer.PeerProbe;
 import io.ottla.broker.shard.Shards;
-import io.ottla.broker.tier.Tiering;
-import io.ottla.broker.tier.read.TierReads;
 import io.ottla.controller.Metadata;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
@@ -138,8 +137,8 @@ public final class NodeBeans implements AutoCloseable {
         PartitionBeans.watch(service, registry, heapBytes / HEAP_PER_GAUGE, traffic, SHARD_PATIENCE);
     }
 
-    public void addTiers(Tiering tiering, TierReads reads) {
-        registry.add(new TierBeans(tiering::snapshot, reads::counts, registry.clockNs())::all);
+    public void addValues(List<BeanValue> values) {
+        registry.add(new PartBeans(values, registry.clockNs())::all);
     }
 
     public void addQuorum(Metadata metadata) {

@@ -1,6 +1,7 @@
 package io.ottla.broker.metrics.scrape;
 
 import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.meter.Ranking;
 import io.ottla.broker.meter.Sample;
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.status.lag.GroupLags;

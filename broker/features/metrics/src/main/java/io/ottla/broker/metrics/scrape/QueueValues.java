@@ -4,6 +4,7 @@ import io.ottla.broker.data.share.QueueFigures;
 import io.ottla.broker.data.share.QueueFigures.Counts;
 import io.ottla.broker.data.share.ShareTarget;
 import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.meter.Ranking;
 import io.ottla.broker.meter.Sample;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,11 +2,10 @@ package io.ottla.broker.metrics.scrape;
 
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.meter.Sample;
+import io.ottla.broker.part.Figures;
 import io.ottla.broker.status.lag.GroupLags;
 import io.ottla.broker.status.lag.OwnQueues;
 import io.ottla.broker.status.traffic.TrafficAccounts;
-import io.ottla.broker.tier.Tiering;
-import io.ottla.broker.tier.read.TierReads;
 import io.ottla.storage.dirs.LogDir;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The metrics that are read only when Prometheus asks for them: those of the process, data folders, topics and groups.
@@ -75,9 +75,10 @@ public final class ScrapedValues implements AutoCloseable {
         });
     }
 
-    public void add(Tiering tiering, TierReads reads) {
-        TierValues values = new TierValues(seriesMax);
-        add(nowMs -> values.samples(tiering.snapshot(), reads.counts()));
+    /** Adds the values of a part of another feature. */
+    public void add(Figures figures) {
+        Supplier<List<Sample>> reader = figures.newReader(seriesMax);
+        add(_ -> reader.get());
     }
 
     private void add(BackgroundReading.Work work) {

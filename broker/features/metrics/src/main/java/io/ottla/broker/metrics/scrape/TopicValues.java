@@ -1,6 +1,7 @@
 package io.ottla.broker.metrics.scrape;
 
 import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.meter.Ranking;
 import io.ottla.broker.meter.Sample;
 import io.ottla.broker.meter.TopicTraffic.Sums;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import java.util.TreeMap;
  */
 final class TopicValues {
     /** Stands for all topics without series of their own. No topic can have this name. */
-    static final String OTHERS = "(other)";
+    static final String OTHERS = Ranking.OTHERS;
 
     /** Traffic of this age counts half when the busiest topics are chosen. */
     private static final double HALF_LIFE_MS = 600_000;

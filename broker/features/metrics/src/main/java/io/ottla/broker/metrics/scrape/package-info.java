@@ -12,7 +12,7 @@
  * <p>A disk or another broker may answer slowly, so each {@code BackgroundReading} has its own thread. A scrape waits
  * only briefly for new values. Then it shows the previous values.
  *
- * <p>{@link io.ottla.broker.metrics.scrape.Ranking} limits the number of series. Topics beyond the limit share a series, and so
+ * <p>{@link io.ottla.broker.meter.Ranking} limits the number of series. Topics beyond the limit share a series, and so
  * do groups.
  */
 package io.ottla.broker.metrics.scrape;

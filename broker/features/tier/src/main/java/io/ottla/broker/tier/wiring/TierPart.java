@@ -80,6 +80,7 @@ public final class TierPart implements BrokerPart {
                 service.partitions(),
                 node.disk(),
                 service.views().current().brokerConfigs());
+        node.hooks().show(new TierFigures(tiering::snapshot, reads::counts));
         // Keeps Kafka's topic of remote segments up to date.
         Exporter.attach(tiering, service.views(), broker.newBatchSender(), node.clockMs());
     }

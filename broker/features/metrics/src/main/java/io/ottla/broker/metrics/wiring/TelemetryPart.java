@@ -1,4 +1,4 @@
-package io.ottla.broker.metrics.prometheus.wiring;
+package io.ottla.broker.metrics.wiring;
 
 import io.ottla.broker.metrics.prometheus.MetricsKeys;
 import io.ottla.broker.metrics.prometheus.PageSection;

@@ -1,4 +1,4 @@
-package io.ottla.broker.metrics.scrape;
+package io.ottla.broker.tier.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class TierValuesTest {
-    static final TierSnapshot SNAPSHOT = new TierSnapshot(
+public class TierValuesTest {
+    public static final TierSnapshot SNAPSHOT = new TierSnapshot(
             Optional.of("down"), 0, 0, 0, 0, List.of(led("a", 0, 4), led("a", 1, 5), led("b", 0, 7), led("c", 0, 1)));
 
     private static TierSnapshot.Led led(String topic, int partition, long amount) {

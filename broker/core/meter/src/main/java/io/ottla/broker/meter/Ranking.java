@@ -1,4 +1,4 @@
-package io.ottla.broker.metrics.scrape;
+package io.ottla.broker.meter;
 
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,7 +14,10 @@ import java.util.function.ToDoubleFunction;
  *
  * @param <K> the key of an item. Among equal weights, smaller keys are chosen first
  */
-final class Ranking<K extends Comparable<K>> {
+public final class Ranking<K extends Comparable<K>> {
+    /** The label of the one series that all other items share. */
+    public static final String OTHERS = "(other)";
+
     /** Multiplies the weight of an item that was chosen last time. So items of similar weight do not take turns. */
     private static final double LEAD = 2;
 
@@ -22,12 +25,12 @@ final class Ranking<K extends Comparable<K>> {
     private Set<K> chosen = Set.of();
 
     /** @param max how many items are chosen by each weight, for example by size */
-    Ranking(int max) {
+    public Ranking(int max) {
         this.max = max;
     }
 
     /** Chooses the heaviest items by each of {@code weights}, for example the largest and the oldest lags. */
-    <V> Set<K> choose(Map<K, V> all, List<ToDoubleFunction<V>> weights) {
+    public <V> Set<K> choose(Map<K, V> all, List<ToDoubleFunction<V>> weights) {
         Set<K> next = new HashSet<>();
         if (all.size() <= max) {
             next.addAll(all.keySet());

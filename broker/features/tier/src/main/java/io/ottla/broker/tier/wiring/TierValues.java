@@ -1,6 +1,7 @@
-package io.ottla.broker.metrics.scrape;
+package io.ottla.broker.tier.wiring;
 
 import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.meter.Ranking;
 import io.ottla.broker.meter.Sample;
 import io.ottla.broker.tier.TierSnapshot;
 import io.ottla.broker.tier.TierSnapshot.Backlog;
@@ -56,8 +57,7 @@ final class TierValues {
         led.forEach(partition -> all.merge(partition.name().topic(), partition.remoteBytes(), Long::sum));
         Set<String> largest = ranking.choose(all, List.of(Long::doubleValue));
         Map<String, Long> shown = new TreeMap<>();
-        all.forEach(
-                (topic, bytes) -> shown.merge(largest.contains(topic) ? topic : TopicValues.OTHERS, bytes, Long::sum));
+        all.forEach((topic, bytes) -> shown.merge(largest.contains(topic) ? topic : Ranking.OTHERS, bytes, Long::sum));
         return shown;
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.tier.TierSnapshot;
 import io.ottla.broker.tier.read.ReadCounts;
+import io.ottla.broker.tier.wiring.TierFigures;
 import io.ottla.storage.remote.RemotePartition;
 import io.ottla.wire.io.Uuid;
 import java.util.List;
@@ -40,7 +41,8 @@ class TierBeansTest {
                 Optional.empty());
         var tier = new TierSnapshot(Optional.empty(), 1, 2, 3, 4, List.of(led, led));
         var shown = new ShownBeans();
-        shown.registry.add(new TierBeans(() -> tier, () -> new ReadCounts(5, 6, 0), () -> 0)::all);
+        shown.registry.add(
+                new PartBeans(new TierFigures(() -> tier, () -> new ReadCounts(5, 6, 0)).beans(), () -> 0)::all);
         assertThat(shown.read("kafka.server:type=BrokerTopicMetrics,name=Remote" + name, attribute))
                 .isEqualTo(expected);
     }

@@ -6,6 +6,8 @@ import io.ottla.broker.meter.traffic.TrafficReport;
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.status.lag.GroupLags;
 import io.ottla.broker.tier.read.ReadCounts;
+import io.ottla.broker.tier.wiring.TierFigures;
+import io.ottla.broker.tier.wiring.TierValuesTest;
 import io.ottla.wire.api.ErrorCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +25,9 @@ public final class AllValues {
         samples.addAll(new TopicValues(1).samples(1, Map.of(), Map.of("t", 1L)));
         samples.addAll(new GroupValues(1).samples(List.of(new GroupLags.Lag("g", "t", 1, OptionalLong.of(1)))));
         samples.addAll(new QueueValues(1).samples(List.of(QueueValuesTest.figures("g", 0, 1, 1))));
-        samples.addAll(new TierValues(1).samples(TierValuesTest.SNAPSHOT, new ReadCounts(0, 0, 0)));
+        samples.addAll(new TierFigures(() -> TierValuesTest.SNAPSHOT, () -> new ReadCounts(0, 0, 0))
+                .newReader(1)
+                .get());
         samples.addAll(GroupValues.ofBackup(new BackupMark(1, 1), 1));
         samples.addAll(new TrafficValues(1).samples(TrafficReport.EMPTY, 1));
         return samples;

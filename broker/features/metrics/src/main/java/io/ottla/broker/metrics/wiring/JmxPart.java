@@ -1,4 +1,4 @@
-package io.ottla.broker.metrics.prometheus.wiring;
+package io.ottla.broker.metrics.wiring;
 
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.metrics.jmx.BrokerState;
@@ -7,7 +7,6 @@ import io.ottla.broker.part.BrokerPart;
 import io.ottla.broker.part.Node;
 import io.ottla.broker.part.OpenNode;
 import io.ottla.broker.part.machine.Server;
-import io.ottla.broker.tier.wiring.TierPart;
 import io.ottla.controller.Controller;
 import io.ottla.controller.ControllerSettings;
 import java.util.Optional;
@@ -41,8 +40,8 @@ final class JmxPart implements BrokerPart {
             beans.addBroker(broker.network().shards(), views, opened.dirs(), () -> state(views));
             beans.addPartitions(broker.partitions());
             broker.quotas().reportTo(beans.quotas());
-            opened.parts().find(TierPart.class).ifPresent(tier -> beans.addTiers(tier.tiering(), tier.reads()));
         });
+        node.hooks().figures().forEach(figures -> beans.addValues(figures.beans()));
     }
 
     private void watch(Server server, boolean isMain) {

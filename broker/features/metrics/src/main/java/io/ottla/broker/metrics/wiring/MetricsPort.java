@@ -1,4 +1,4 @@
-package io.ottla.broker.metrics.prometheus.wiring;
+package io.ottla.broker.metrics.wiring;
 
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.NodeConfig;
@@ -10,7 +10,6 @@ import io.ottla.broker.metrics.prometheus.MetricsKeys;
 import io.ottla.broker.metrics.scrape.ScrapedValues;
 import io.ottla.broker.part.Broker;
 import io.ottla.broker.part.BrokerPart;
-import io.ottla.broker.part.FeatureParts;
 import io.ottla.broker.part.Node;
 import io.ottla.broker.part.OpenNode;
 import io.ottla.broker.part.WebPort;
@@ -19,7 +18,6 @@ import io.ottla.broker.status.lag.OwnQueues;
 import io.ottla.broker.status.traffic.TrafficAccounts;
 import io.ottla.broker.status.wiring.AccountingPart;
 import io.ottla.broker.status.wiring.BrokerLags;
-import io.ottla.broker.tier.wiring.TierPart;
 import io.ottla.controller.Controller;
 import io.ottla.storage.dirs.LogDir;
 import java.io.IOException;
@@ -80,17 +78,17 @@ final class MetricsPort implements BrokerPart {
         if (broker.isEmpty() || !node.settings().storage().logDirs().contains(metadataDir.path())) {
             values.add(metadataDir);
         }
-        broker.ifPresent(serving -> addValuesOf(serving, opened.parts()));
+        broker.ifPresent(this::addValuesOf);
     }
 
-    private void addValuesOf(Broker serving, FeatureParts parts) {
+    private void addValuesOf(Broker serving) {
         values.add(serving.partitions());
         PeerCalls peers = serving.network().ownConnections();
         node.parts().add("The connections for the lags of groups", peers::close);
         values.add(BrokerLags.of(serving, peers));
         traffic.ifPresent(values::add);
         values.add(new OwnQueues(serving::sharePartitions));
-        parts.find(TierPart.class).ifPresent(tier -> values.add(tier.tiering(), tier.reads()));
+        node.hooks().figures().forEach(values::add);
         endpoint.serveFirst(telemetry::page);
     }
 
