@@ -17,9 +17,19 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Tag("full")
 class AbsentWhenOffTest {
-    /** The few classes by which a feature waits for its first use. */
-    private static final List<String> ENTRANCES =
-            List.of("Feature source:", ".schemas.SchemaValidator ", ".wiring.SchemaPart", ".wiring.TelemetryPart");
+    /** The few classes by which a feature checks its keys, and waits for its first use. */
+    private static final List<String> ENTRANCES = List.of(
+            "Feature source:",
+            ".schemas.SchemaValidator ",
+            ".wiring.SchemaPart",
+            ".wiring.TelemetryPart",
+            ".ConsoleKeys",
+            ".MetricsKeys ",
+            ".MirrorKeys ",
+            ".PluginKeys ",
+            ".ProvisionKeys ",
+            ".SchemasKeys ",
+            ".TierKeys");
 
     @TempDir
     Path folder;
