@@ -25,7 +25,7 @@
     <module>storage</module>
     <module>controller</module>
     <module>broker/parent</module>
-    <module>broker/core/meter</module>
+    <module>broker/core/metrics</module>
     <module>broker/core/shard</module>
     <module>broker/core/refusal</module>
     <module>broker/core/net</module>
@@ -45,7 +45,7 @@
     <module>broker/features/status</module>
     <module>broker/features/mirror</module>
     <module>broker/features/provision</module>
-    <module>broker/features/metrics</module>
+    <module>broker/features/monitoring</module>
     <module>broker/features/console</module>
     <module>extensions/s3</module>
     <module>extensions/schema-formats</module>

@@ -19,7 +19,7 @@ GROUPS = {
     "full/processes": "compat.cluster.* compat.crash.* compat.formats.* compat.distribution.* compat.tools.*",
     "full/clients": "ottla.compat.* ottla.bench.*",
     "full/simulations": "node.simulation.*",
-    "full/nodes": "broker.node.* broker.cluster.* broker.console.* broker.metrics.* broker.status.* broker.schemas.*",
+    "full/nodes": "broker.node.* broker.cluster.* broker.console.* broker.monitoring.* broker.status.* broker.schemas.*",
     "full/commands": "broker.cli.* broker.mirror.*",
     "full/broker": "ottla.broker.*",
     "full/storage": "ottla.storage.*",

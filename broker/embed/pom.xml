@@ -56,12 +56,6 @@
       <artifactId>oauth2-oidc-sdk</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A Kerberos server for tests. -->
-    <dependency>
-      <groupId>org.apache.kerby</groupId>
-      <artifactId>kerb-simplekdc</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-broker-net</artifactId>
@@ -120,7 +114,7 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-broker-metrics</artifactId>
+      <artifactId>ottla-broker-monitoring</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

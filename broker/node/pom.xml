@@ -23,7 +23,7 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-broker-metrics</artifactId>
+      <artifactId>ottla-broker-monitoring</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -105,7 +105,7 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-broker-metrics</artifactId>
+      <artifactId>ottla-broker-monitoring</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -51,6 +51,12 @@
       <artifactId>netty-tcnative-classes</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- A Kerberos server for tests. -->
+    <dependency>
+      <groupId>org.apache.kerby</groupId>
+      <artifactId>kerb-simplekdc</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- BoringSSL's native code. The distribution gets it unpacked, and this scope keeps the jars out of lib. -->
     <dependency>
       <groupId>io.netty</groupId>

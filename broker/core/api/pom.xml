@@ -29,7 +29,7 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-broker-meter</artifactId>
+      <artifactId>ottla-broker-metrics</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -31,12 +31,6 @@
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
     </dependency>
-    <!-- A Kerberos server for tests. -->
-    <dependency>
-      <groupId>org.apache.kerby</groupId>
-      <artifactId>kerb-simplekdc</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-broker-net</artifactId>

@@ -19,7 +19,7 @@
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>
-      <artifactId>ottla-broker-meter</artifactId>
+      <artifactId>ottla-broker-metrics</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

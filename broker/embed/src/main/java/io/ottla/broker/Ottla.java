@@ -5,7 +5,7 @@ import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsBridge;
 import io.ottla.broker.config.TestListener;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.node.NodeStart;
 import io.ottla.broker.node.RunningBroker;
 import java.util.List;

@@ -12,7 +12,6 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -32,7 +31,7 @@ class ArrowsTest {
             "testing",
             "node",
             "console",
-            "metrics",
+            "monitoring",
             "provision",
             "mirror",
             "status",
@@ -50,7 +49,7 @@ class ArrowsTest {
             "net",
             "refusal",
             "shard",
-            "meter",
+            "metrics",
             "text");
 
     /** The classes that keep their released names, each with the package that it belongs to. */
@@ -80,8 +79,7 @@ class ArrowsTest {
         String home = homeOf(type) + ".";
         return IntStream.range(0, GROUPS.size())
                 .filter(rank -> home.startsWith(GROUPS.get(rank) + "."))
-                .boxed()
-                .max(Comparator.comparingInt(rank -> GROUPS.get(rank).length()))
+                .findFirst()
                 .orElseThrow(() -> new AssertionError(type.getName() + " belongs to no group"));
     }
 
@@ -116,9 +114,9 @@ class ArrowsTest {
     @ParameterizedTest
     @CsvSource({
         "io.netty.., io.ottla.broker.[net|peer|cli.certificate]..",
-        "io.prometheus.., io.ottla.broker.metrics.prometheus..",
+        "io.prometheus.., io.ottla.broker.monitoring.prometheus..",
         "io.netty.handler.codec.http.., io.ottla.broker.net.http",
-        "com.google.protobuf.., io.ottla.broker.metrics.telemetry",
+        "com.google.protobuf.., io.ottla.broker.monitoring.telemetry",
         "org.snakeyaml.., io.ottla.broker.provision.format",
         "picocli.., io.ottla.broker.[text.option|cli]",
         "org.bouncycastle.., io.ottla.broker.[net.tls|cli.certificate]",

@@ -56,7 +56,7 @@ class ReleasedApiTest {
                     called.add(project.loadClass(name));
                 }
             }
-            new PublicApi(called, Set.of("io.ottla.broker.testing", "io.ottla.broker.meter"))
+            new PublicApi(called, Set.of("io.ottla.broker.testing", "io.ottla.broker.metrics"))
                     .write(Path.of(arguments[0]));
         }
     }

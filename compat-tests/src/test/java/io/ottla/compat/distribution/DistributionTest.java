@@ -24,8 +24,8 @@ class DistributionTest {
 
     private static final List<String> NAMED = List.of(
             "ottla-(wire|storage|schemas|controller|plugin-bridge|broker|program)",
-            "ottla-broker-(text|meter|shard|refusal|net|security|peer|data|control|coordinator|api|config|part)",
-            "ottla-broker-(plugins|schemas|tier|status|mirror|provision|metrics|console|node|embed)",
+            "ottla-broker-(text|metrics|shard|refusal|net|security|peer|data|control|coordinator|api|config|part)",
+            "ottla-broker-(plugins|schemas|tier|status|mirror|provision|monitoring|console|node|embed)",
             "netty-(handler|transport|transport-native-unix-common|buffer|common|codec-base|codec-http|resolver)",
             "netty-tcnative-classes",
             "jctools-core",

@@ -7,7 +7,7 @@ import io.ottla.broker.config.Listener;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.console.ConsoleKeys;
-import io.ottla.broker.metrics.prometheus.MetricsEndpoint;
+import io.ottla.broker.monitoring.prometheus.MetricsEndpoint;
 import io.ottla.broker.text.Distribution;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.storage.dirs.DataFolderException;

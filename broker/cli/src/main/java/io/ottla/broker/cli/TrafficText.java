@@ -1,6 +1,6 @@
 package io.ottla.broker.cli;
 
-import io.ottla.broker.meter.traffic.TrafficAmount;
+import io.ottla.broker.metrics.traffic.TrafficAmount;
 import io.ottla.broker.status.hot.ClusterTraffic;
 import io.ottla.broker.status.traffic.TrafficAccounts;
 import java.util.ArrayList;

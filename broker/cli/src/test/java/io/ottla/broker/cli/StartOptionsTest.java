@@ -7,7 +7,7 @@ import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.FormatSettings;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.SettingsException;
-import io.ottla.broker.metrics.prometheus.MetricsKeys;
+import io.ottla.broker.monitoring.prometheus.MetricsKeys;
 import io.ottla.broker.node.NodeConfigs;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.ottla.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.meter.Sample;
+import io.ottla.broker.metrics.Sample;
 import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.List;

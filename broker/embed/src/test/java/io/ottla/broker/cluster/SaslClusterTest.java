@@ -3,8 +3,8 @@ package io.ottla.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.metrics.scrape.Scrapes;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.monitoring.scrape.Scrapes;
 import io.ottla.broker.net.tls.TestStores;
 import io.ottla.broker.node.format.FirstUser;
 import java.nio.file.Path;

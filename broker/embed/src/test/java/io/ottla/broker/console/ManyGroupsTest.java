@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
-import io.ottla.broker.metrics.scrape.Scrapes;
+import io.ottla.broker.monitoring.scrape.Scrapes;
 import io.ottla.broker.node.Traffic;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;

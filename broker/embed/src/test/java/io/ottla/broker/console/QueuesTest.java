@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.cluster.OttlaCluster;
-import io.ottla.broker.metrics.scrape.Scrapes;
+import io.ottla.broker.monitoring.scrape.Scrapes;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
-import io.ottla.broker.meter.Counter;
-import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.net.FrameClient;
 import io.ottla.broker.net.dispatch.Calls;
 import io.ottla.wire.api.ApiKey;

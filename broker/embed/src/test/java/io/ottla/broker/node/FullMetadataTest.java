@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Sample;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Sample;
 import io.ottla.storage.budget.StateBudget;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsBridge;
-import io.ottla.broker.metrics.prometheus.MetricsKeys;
+import io.ottla.broker.monitoring.prometheus.MetricsKeys;
 import io.ottla.controller.access.AccessKeys;
 import java.io.IOException;
 import java.io.InputStream;

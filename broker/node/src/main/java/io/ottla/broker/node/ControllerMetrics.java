@@ -1,10 +1,10 @@
 package io.ottla.broker.node;
 
-import io.ottla.broker.meter.Counter;
-import io.ottla.broker.meter.Histogram;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Metrics;
-import io.ottla.broker.meter.Sample;
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.metrics.Histogram;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.metrics.Sample;
 import java.util.List;
 import java.util.function.LongSupplier;
 

@@ -1,8 +1,8 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.console.wiring.ConsoleFeature;
-import io.ottla.broker.metrics.wiring.MetricsFeature;
 import io.ottla.broker.mirror.wiring.MirrorFeature;
+import io.ottla.broker.monitoring.wiring.MonitoringFeature;
 import io.ottla.broker.part.Feature;
 import io.ottla.broker.plugins.wiring.PluginsFeature;
 import io.ottla.broker.provision.wiring.ProvisionFeature;
@@ -19,7 +19,7 @@ final class Features {
     /** The parts of the features start in this order, and stop in the reverse order. */
     static List<Feature> all() {
         List<Feature> features = new ArrayList<>();
-        features.add(new MetricsFeature());
+        features.add(new MonitoringFeature());
         features.add(new PluginsFeature());
         features.add(new StatusFeature());
         features.add(new TierFeature());

@@ -8,7 +8,7 @@ import io.ottla.broker.control.health.BudgetMetrics;
 import io.ottla.broker.control.health.ClusterEvents;
 import io.ottla.broker.control.health.ClusterHealth;
 import io.ottla.broker.control.health.InSyncNews;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.dispatch.quota.MutationQuotas;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsSettings;

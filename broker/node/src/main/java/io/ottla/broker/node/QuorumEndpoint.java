@@ -12,7 +12,7 @@ import io.ottla.broker.control.quorum.CopyGuard;
 import io.ottla.broker.control.quorum.InboundRequests;
 import io.ottla.broker.control.quorum.QuorumConnections;
 import io.ottla.broker.control.quorum.QuorumRoute;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.BoundListener;
 import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.ServerSettings;

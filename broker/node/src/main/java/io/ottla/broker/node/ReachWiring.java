@@ -5,7 +5,7 @@ import io.ottla.broker.config.HeartbeatSettings;
 import io.ottla.broker.control.reach.ReachWatch;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.data.partition.ClusterViews;
-import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.part.BrokerPart;
 import io.ottla.broker.part.Node;
 import io.ottla.broker.peer.PeerCalls;

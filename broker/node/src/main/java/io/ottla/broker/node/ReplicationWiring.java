@@ -15,7 +15,7 @@ import io.ottla.broker.data.follow.lane.Lanes;
 import io.ottla.broker.data.follow.lane.LeaderCalls;
 import io.ottla.broker.data.follow.lane.RefusedResponses;
 import io.ottla.broker.data.logs.PartitionService;
-import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.part.BrokerPart;
 import io.ottla.broker.part.ControllerAccess;
 import io.ottla.broker.part.Node;

@@ -1,7 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.config.Endpoint;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.part.StartedParts;
 import io.ottla.broker.part.WebPort;
 import java.util.List;

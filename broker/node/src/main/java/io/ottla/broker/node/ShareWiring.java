@@ -5,7 +5,7 @@ import io.ottla.broker.api.sign.Sign;
 import io.ottla.broker.api.sign.Signs;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.share.SharePartitions;
-import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.net.dispatch.ApiHandler;
 import io.ottla.broker.net.dispatch.quota.ClientQuotas;
 import io.ottla.broker.part.BrokerPart;

@@ -7,7 +7,7 @@ import io.ottla.broker.coordinator.share.ShareCoordinatorSettings;
 import io.ottla.broker.data.follow.FollowSettings;
 import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.data.share.flight.ShareLimits;
-import io.ottla.broker.metrics.prometheus.MetricsKeys;
+import io.ottla.broker.monitoring.prometheus.MetricsKeys;
 import io.ottla.broker.net.dispatch.quota.MutationQuotas;
 import io.ottla.broker.net.dispatch.quota.QuotaWindow;
 import io.ottla.broker.schemas.SchemasKeys;

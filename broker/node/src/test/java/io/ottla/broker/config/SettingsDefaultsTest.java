@@ -6,7 +6,7 @@ import io.ottla.broker.console.ConsoleKeys;
 import io.ottla.broker.coordinator.guard.GuardSettings;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinatorSettings;
 import io.ottla.broker.coordinator.transaction.TransactionSettings;
-import io.ottla.broker.metrics.prometheus.MetricsKeys;
+import io.ottla.broker.monitoring.prometheus.MetricsKeys;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.node.NodeConfigs;
 import java.io.IOException;

@@ -70,7 +70,7 @@ class MissingFeatureTest {
             try (RunningBroker broker = NodeStart.onRealMachine(
                     settings, fatal::add, machine -> new NodeStart(settings, machine, fatal::add, others).start())) {
                 assertThat(writeAndRead(broker.endpoints().getFirst(), "hello")).containsExactly("0:hello");
-                assertThat(broker.metricsEndpoint().isEmpty()).isEqualTo(missing.equals("MetricsFeature"));
+                assertThat(broker.metricsEndpoint().isEmpty()).isEqualTo(missing.equals("MonitoringFeature"));
                 assertThat(broker.consoleEndpoint().isEmpty()).isEqualTo(missing.equals("ConsoleFeature"));
                 assertThat(broker.schemaRegistryUrl().isEmpty()).isEqualTo(missing.equals("SchemasFeature"));
             }

@@ -21,7 +21,7 @@ import io.ottla.broker.control.quorum.InboundRequests;
 import io.ottla.broker.coordinator.guard.GuardedPartitions;
 import io.ottla.broker.coordinator.guard.TransactionParts;
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.broker.metrics.telemetry.TelemetryHandlers;
+import io.ottla.broker.monitoring.telemetry.TelemetryHandlers;
 import io.ottla.broker.net.dispatch.ApiHandler;
 import io.ottla.broker.net.dispatch.Calls;
 import io.ottla.broker.net.dispatch.ElementCost;

@@ -3,7 +3,7 @@ package io.ottla.broker.cli.report;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.config.Endpoint;
-import io.ottla.broker.metrics.prometheus.MetricsEndpoint;
+import io.ottla.broker.monitoring.prometheus.MetricsEndpoint;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;

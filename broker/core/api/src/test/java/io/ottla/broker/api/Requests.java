@@ -12,7 +12,7 @@ import io.ottla.broker.data.fetchsession.FetchSessionCache;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.CompressionCheck;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.dispatch.quota.ClientQuotas;
 import io.ottla.broker.net.dispatch.quota.QuotaWindow;
 import io.ottla.storage.budget.StateBudget;

@@ -11,7 +11,7 @@ import io.ottla.broker.coordinator.regex.RegexThread;
 import io.ottla.broker.coordinator.transaction.MarkerWriter;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinators;
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.EndTxnRequest;

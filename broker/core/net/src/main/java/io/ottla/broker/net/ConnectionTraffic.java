@@ -1,8 +1,8 @@
 package io.ottla.broker.net;
 
-import io.ottla.broker.meter.traffic.ClientName;
-import io.ottla.broker.meter.traffic.HeavySources;
-import io.ottla.broker.meter.traffic.TrafficTally;
+import io.ottla.broker.metrics.traffic.ClientName;
+import io.ottla.broker.metrics.traffic.HeavySources;
+import io.ottla.broker.metrics.traffic.TrafficTally;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.net.session.Session;
 import java.util.concurrent.TimeUnit;

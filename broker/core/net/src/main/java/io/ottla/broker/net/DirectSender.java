@@ -1,6 +1,6 @@
 package io.ottla.broker.net;
 
-import io.ottla.broker.meter.Counter;
+import io.ottla.broker.metrics.Counter;
 import io.ottla.wire.io.EncodedMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.ottla.broker.net;
 
-import io.ottla.broker.meter.Counter;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
 
 /** The counters of the network layer, over all listeners. */
 record NetworkMetrics(

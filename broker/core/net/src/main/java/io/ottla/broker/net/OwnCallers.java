@@ -1,6 +1,6 @@
 package io.ottla.broker.net;
 
-import io.ottla.broker.meter.RequestErrors;
+import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.wire.header.RequestHeader;
 import io.ottla.wire.io.MalformedMessage;
 import io.ottla.wire.io.WireReader;

@@ -11,7 +11,7 @@ import io.netty.channel.ChannelProgressiveFuture;
 import io.netty.channel.ChannelProgressiveFutureListener;
 import io.netty.channel.ChannelProgressivePromise;
 import io.netty.channel.ChannelPromise;
-import io.ottla.broker.meter.Counter;
+import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.net.frame.FrameAssembler;
 import io.ottla.storage.log.read.LogSlice;
 import io.ottla.storage.segment.FileBudget;

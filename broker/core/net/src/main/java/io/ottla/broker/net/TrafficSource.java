@@ -1,6 +1,6 @@
 package io.ottla.broker.net;
 
-import io.ottla.broker.meter.traffic.TrafficReport;
+import io.ottla.broker.metrics.traffic.TrafficReport;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

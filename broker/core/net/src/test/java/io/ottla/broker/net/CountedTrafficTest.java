@@ -2,10 +2,10 @@ package io.ottla.broker.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.meter.traffic.ClientName;
-import io.ottla.broker.meter.traffic.TrafficAmount;
-import io.ottla.broker.meter.traffic.TrafficReport;
-import io.ottla.broker.meter.traffic.TrafficTally;
+import io.ottla.broker.metrics.traffic.ClientName;
+import io.ottla.broker.metrics.traffic.TrafficAmount;
+import io.ottla.broker.metrics.traffic.TrafficReport;
+import io.ottla.broker.metrics.traffic.TrafficTally;
 import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.ottla.broker.net;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.EventLoop;
-import io.ottla.broker.meter.traffic.TrafficAmount;
-import io.ottla.broker.meter.traffic.TrafficReport;
+import io.ottla.broker.metrics.traffic.TrafficAmount;
+import io.ottla.broker.metrics.traffic.TrafficReport;
 import io.ottla.broker.net.dispatch.MessageResponse;
 import io.ottla.broker.refusal.RefusalLog;
 import io.ottla.storage.disk.sim.SimulatedDisk;

@@ -10,7 +10,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.stream.ChunkedWriteHandler;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.frame.FrameAssembler;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.read.LogSlice;

@@ -2,9 +2,9 @@ package io.ottla.broker.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.MetricsRegistry;
-import io.ottla.broker.meter.Sample;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.MetricsRegistry;
+import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.net.ServerSettings.Connections;
 import io.ottla.broker.net.ServerSettings.ListenerLimits;
 import io.ottla.broker.net.tls.TlsEndpoint;

@@ -2,8 +2,8 @@ package io.ottla.broker.refusal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.LogLines;
 import io.ottla.controller.access.ResourceKind;
 import java.io.EOFException;

@@ -1,6 +1,6 @@
 package io.ottla.broker.part;
 
-import io.ottla.broker.meter.RequestErrors;
+import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.net.dispatch.Authorizer;
 import io.ottla.broker.part.machine.Server;
 import io.ottla.broker.peer.FetchMemory;

@@ -1,7 +1,7 @@
 package io.ottla.broker.part;
 
-import io.ottla.broker.meter.BeanValue;
-import io.ottla.broker.meter.Sample;
+import io.ottla.broker.metrics.BeanValue;
+import io.ottla.broker.metrics.Sample;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -2,7 +2,7 @@ package io.ottla.broker.part;
 
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.config.NodeConfig;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.dispatch.quota.MutationQuotas;
 import io.ottla.broker.part.machine.Machine;
 import io.ottla.broker.part.machine.Threads;

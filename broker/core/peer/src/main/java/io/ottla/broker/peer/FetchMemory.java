@@ -1,7 +1,7 @@
 package io.ottla.broker.peer;
 
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
 
 /**
  * The one limit on the memory for records that a node fetches from other brokers, however many these are. Any thread may

@@ -1,8 +1,8 @@
 package io.ottla.broker.refusal;
 
-import io.ottla.broker.meter.Counter;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
 import java.io.EOFException;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.ottla.broker.shard;
 
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

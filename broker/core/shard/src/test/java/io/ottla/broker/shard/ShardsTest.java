@@ -2,8 +2,8 @@ package io.ottla.broker.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.meter.MetricsRegistry;
-import io.ottla.broker.meter.Sample;
+import io.ottla.broker.metrics.MetricsRegistry;
+import io.ottla.broker.metrics.Sample;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

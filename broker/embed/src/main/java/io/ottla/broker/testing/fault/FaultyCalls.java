@@ -1,6 +1,6 @@
 package io.ottla.broker.testing.fault;
 
-import io.ottla.broker.meter.RequestErrors;
+import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.net.dispatch.ApiHandler;
 import io.ottla.broker.net.dispatch.HandlerCall;
 import io.ottla.broker.net.dispatch.PermittedCall;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
-import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.registry.format.Limits;
 import io.ottla.registry.rest.Response;
 import io.ottla.registry.rest.RestApi;

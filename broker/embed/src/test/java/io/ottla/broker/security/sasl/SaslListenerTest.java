@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
-import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.net.FrameClient;
 import io.ottla.broker.net.LogLines;
 import io.ottla.broker.net.dispatch.Calls;

@@ -4,7 +4,7 @@ import io.ottla.broker.console.access.OwnAuthorizer;
 import io.ottla.broker.console.action.Declarations;
 import io.ottla.broker.console.history.Recorder;
 import io.ottla.broker.console.schema.OwnRegistry;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.status.lag.OwnQueues;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,9 +1,9 @@
 package io.ottla.broker.console;
 
-import io.ottla.broker.meter.Counter;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Metrics;
-import io.ottla.broker.meter.RequestErrors;
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.metrics.RequestErrors;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

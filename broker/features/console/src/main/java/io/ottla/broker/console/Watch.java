@@ -2,7 +2,7 @@ package io.ottla.broker.console;
 
 import io.ottla.broker.console.request.Refusal;
 import io.ottla.broker.console.share.Copies;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.peer.client.ClusterClient;
 import java.io.IOException;
 import java.util.List;

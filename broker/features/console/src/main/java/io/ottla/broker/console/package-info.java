@@ -45,7 +45,7 @@
  * request each second. Under {@code /live}, {@link io.ottla.broker.console.LiveAnswers} keeps an answer open for
  * some seconds, and sends the page again when it has changed.
  *
- * <p><b>Rates</b> of bytes and requests come from the counters in {@link io.ottla.broker.meter.Metrics}. Rates of
+ * <p><b>Rates</b> of bytes and requests come from the counters in {@link io.ottla.broker.metrics.Metrics}. Rates of
  * records come from offsets. The package {@code history} has sources of its own, and runs while no page is open.
  *
  * <p><b>Messages</b> are read by Fetch, without a group, so no offset is ever committed. Each request is bounded in

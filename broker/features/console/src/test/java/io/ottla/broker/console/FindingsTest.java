@@ -12,7 +12,7 @@ import io.ottla.broker.console.share.Copies;
 import io.ottla.broker.data.follow.KeptOffsets;
 import io.ottla.broker.data.repair.ReplicaStatus;
 import io.ottla.broker.data.repair.ReplicaStatus.State;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.dispatch.Authorizer;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.status.Level;

@@ -2,9 +2,9 @@ package io.ottla.broker.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.meter.Counter;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.MetricsRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;

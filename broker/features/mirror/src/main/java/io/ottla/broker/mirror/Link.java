@@ -2,7 +2,7 @@ package io.ottla.broker.mirror;
 
 import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.replica.ReplicaId;
-import io.ottla.broker.meter.Counter;
+import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.mirror.copy.CopyLimit;
 import io.ottla.broker.mirror.copy.ShardCopier;
 import io.ottla.broker.mirror.keep.Keeper;

@@ -2,9 +2,9 @@ package io.ottla.broker.schemas;
 
 import io.ottla.broker.api.produce.RecordValidator;
 import io.ottla.broker.data.partition.TopicSettings;
-import io.ottla.broker.meter.Counter;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
 import java.util.function.Supplier;
 
 /** Lets Produce check records against the schema registry, and counts the refusals. Any thread may use it. */

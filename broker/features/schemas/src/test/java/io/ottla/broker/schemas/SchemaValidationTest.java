@@ -9,7 +9,7 @@ import io.ottla.broker.api.produce.BatchSample;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.CompressionCheck;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;

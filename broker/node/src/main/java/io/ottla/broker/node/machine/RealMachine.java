@@ -3,7 +3,7 @@ package io.ottla.broker.node.machine;
 import io.ottla.broker.config.StorageSettings;
 import io.ottla.broker.data.logs.PartitionThreads;
 import io.ottla.broker.data.logs.RunningDiskThreads;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.part.machine.Machine;

@@ -1,6 +1,6 @@
 package io.ottla.broker.node.machine;
 
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.AddressQuota;
 import io.ottla.broker.net.Answer;
 import io.ottla.broker.net.BoundListener;

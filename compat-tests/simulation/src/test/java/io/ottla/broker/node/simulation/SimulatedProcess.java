@@ -2,8 +2,8 @@ package io.ottla.broker.node.simulation;
 
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.meter.Metrics;
-import io.ottla.broker.meter.Sample;
+import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.node.InspectedNode;

@@ -9,7 +9,7 @@ import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.partition.RemoteRecords;
 import io.ottla.broker.data.partition.TrafficProbe;
-import io.ottla.broker.meter.TopicTraffic;
+import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardMessage;

@@ -8,7 +8,7 @@ import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.data.traffic.ClientCounts;
-import io.ottla.broker.meter.TopicTraffic;
+import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.net.dispatch.ApiHandler;
 import io.ottla.broker.net.dispatch.Permit;
 import io.ottla.broker.net.dispatch.RequestContext;

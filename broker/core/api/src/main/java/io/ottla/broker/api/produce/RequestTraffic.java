@@ -1,7 +1,7 @@
 package io.ottla.broker.api.produce;
 
 import io.ottla.broker.data.partition.AppendReply;
-import io.ottla.broker.meter.TopicTraffic;
+import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.wire.batch.Admission;
 import io.ottla.wire.batch.RecordBatch;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.ottla.broker.coordinator.group.classic.ClassicSettings;
 import io.ottla.broker.coordinator.runtime.CoordinatorMetrics;
 import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.storage.budget.StateKind;

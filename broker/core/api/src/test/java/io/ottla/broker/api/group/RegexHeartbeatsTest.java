@@ -11,7 +11,7 @@ import io.ottla.broker.coordinator.regex.RegexThread;
 import io.ottla.broker.coordinator.runtime.CoordinatorMetrics;
 import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ConsumerGroupHeartbeatRequest;
 import io.ottla.wire.message.ConsumerGroupHeartbeatResponse;

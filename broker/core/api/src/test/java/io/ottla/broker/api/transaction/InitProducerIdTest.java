@@ -6,7 +6,7 @@ import io.ottla.broker.coordinator.SingleNode;
 import io.ottla.broker.coordinator.transaction.ProducerIdSource;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinators;
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.InitProducerIdRequest;
 import io.ottla.wire.message.InitProducerIdResponse;

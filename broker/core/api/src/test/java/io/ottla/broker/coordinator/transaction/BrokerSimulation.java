@@ -20,7 +20,7 @@ import io.ottla.broker.coordinator.transaction.state.TransactionVersion;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.CompressionCheck;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.dispatch.quota.ClientQuotas;
 import io.ottla.broker.net.dispatch.quota.QuotaWindow;
 import io.ottla.storage.TopicPartition;

@@ -3,8 +3,8 @@ package io.ottla.broker.coordinator.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.TransactionBroker;
-import io.ottla.broker.meter.Levels;
-import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.metrics.Levels;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.wire.message.AddPartitionsToTxnRequest;
 import io.ottla.wire.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopic;
 import java.util.List;

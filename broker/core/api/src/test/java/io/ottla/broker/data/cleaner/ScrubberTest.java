@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.partition.PartitionLog;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.zone.Zones;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.shard.Shard;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.RackRanges;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.api.log.DescribeProducersHandler;
 import io.ottla.broker.data.logs.SimulatedBroker;
-import io.ottla.broker.meter.traffic.ClientName;
+import io.ottla.broker.metrics.traffic.ClientName;
 import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.message.DescribeProducersRequest;
 import io.ottla.wire.message.DescribeProducersRequest.TopicRequest;

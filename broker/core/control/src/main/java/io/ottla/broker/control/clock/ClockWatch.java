@@ -1,8 +1,8 @@
 package io.ottla.broker.control.clock;
 
 import io.ottla.broker.control.clock.TrustedTime.Basis;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardClock;
 import io.ottla.broker.shard.ShardTurn;

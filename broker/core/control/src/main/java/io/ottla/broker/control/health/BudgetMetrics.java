@@ -1,7 +1,7 @@
 package io.ottla.broker.control.health;
 
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.budget.StateKind;
 

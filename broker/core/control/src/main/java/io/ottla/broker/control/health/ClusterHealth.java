@@ -1,8 +1,8 @@
 package io.ottla.broker.control.health;
 
-import io.ottla.broker.meter.Counter;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.controller.ImageListener;
 import io.ottla.controller.Metadata;
 import io.ottla.controller.decide.election.Ballot;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.ClusterView;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.shard.Shard;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.record.metadata.RegisterBrokerRecord;

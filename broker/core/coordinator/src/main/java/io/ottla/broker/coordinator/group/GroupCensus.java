@@ -2,7 +2,7 @@ package io.ottla.broker.coordinator.group;
 
 import io.ottla.broker.coordinator.group.offset.OffsetBook;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
-import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.wire.record.group.GroupRecordType;
 import io.ottla.wire.record.group.OffsetCommitKey;
 import java.util.HashMap;

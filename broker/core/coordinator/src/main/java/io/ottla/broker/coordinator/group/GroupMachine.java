@@ -25,7 +25,7 @@ import io.ottla.broker.coordinator.runtime.CoordinatorRecord;
 import io.ottla.broker.coordinator.runtime.Outcome;
 import io.ottla.broker.coordinator.runtime.TimerCommand;
 import io.ottla.broker.coordinator.runtime.TransactionalMachine;
-import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.storage.Moment;
 import io.ottla.storage.budget.Account;

@@ -1,9 +1,9 @@
 package io.ottla.broker.coordinator.guard;
 
-import io.ottla.broker.meter.Counter;
-import io.ottla.broker.meter.Histogram;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.metrics.Histogram;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
 
 /**
  * The first batch of a transaction in a partition waits until the transaction coordinator confirms the transaction.

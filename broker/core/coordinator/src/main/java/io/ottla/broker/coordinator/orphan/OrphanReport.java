@@ -1,6 +1,6 @@
 package io.ottla.broker.coordinator.orphan;
 
-import io.ottla.broker.meter.Counter;
+import io.ottla.broker.metrics.Counter;
 import io.ottla.storage.TopicPartition;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.ottla.broker.coordinator.runtime;
 
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.ClusterImage;

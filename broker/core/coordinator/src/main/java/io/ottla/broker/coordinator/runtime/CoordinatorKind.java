@@ -1,6 +1,6 @@
 package io.ottla.broker.coordinator.runtime;
 
-import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.storage.budget.Sender;

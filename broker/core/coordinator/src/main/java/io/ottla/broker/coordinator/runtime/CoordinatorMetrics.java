@@ -1,9 +1,9 @@
 package io.ottla.broker.coordinator.runtime;
 
-import io.ottla.broker.meter.Histogram;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Metrics;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.Histogram;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.metrics.MetricsRegistry;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.ottla.broker.coordinator.runtime;
 
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionWatcher;
-import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.ClusterImage;

@@ -8,7 +8,7 @@ import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.share.state.ShareStates;
 import io.ottla.broker.data.share.state.StateAnswer;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.wire.api.ErrorCode;

@@ -12,7 +12,7 @@ import io.ottla.broker.coordinator.share.StateEvent.Snapshot;
 import io.ottla.broker.coordinator.share.StateEvent.Update;
 import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.data.share.state.StateAnswer;
-import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.storage.Invariant;
 import io.ottla.storage.budget.Account;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.ottla.broker.coordinator.transaction;
 import io.ottla.broker.coordinator.transaction.state.Transaction;
 import io.ottla.broker.coordinator.transaction.state.TransactionBook;
 import io.ottla.broker.coordinator.transaction.state.TransactionEvent;
-import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.metrics.MetricName;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import io.ottla.broker.coordinator.transaction.TransactionEffect.WriteMarkers;
 import io.ottla.broker.coordinator.transaction.state.TransactionEvent;
 import io.ottla.broker.coordinator.transaction.state.TransactionRecords;
 import io.ottla.broker.data.partition.ClusterView;
-import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.controller.decide.FeaturePolicy;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;

@@ -9,7 +9,7 @@ import io.ottla.broker.coordinator.transaction.state.Transaction;
 import io.ottla.broker.coordinator.transaction.state.TransactionEvent;
 import io.ottla.broker.coordinator.transaction.state.TransactionVersion;
 import io.ottla.broker.data.logs.PartitionService;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.dispatch.Access;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;

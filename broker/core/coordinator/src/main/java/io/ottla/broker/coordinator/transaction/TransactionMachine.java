@@ -10,7 +10,7 @@ import io.ottla.broker.coordinator.transaction.state.Transaction;
 import io.ottla.broker.coordinator.transaction.state.TransactionBook;
 import io.ottla.broker.coordinator.transaction.state.TransactionEvent;
 import io.ottla.broker.coordinator.transaction.state.TransactionVersion;
-import io.ottla.broker.meter.MetricName;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.storage.budget.Account;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;

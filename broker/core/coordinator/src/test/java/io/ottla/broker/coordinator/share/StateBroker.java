@@ -12,7 +12,7 @@ import io.ottla.broker.data.share.state.StateAnswer;
 import io.ottla.broker.data.share.state.StateBatch;
 import io.ottla.broker.data.share.state.StateSummary;
 import io.ottla.broker.data.share.state.StateWrite;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.log.partition.PartitionLog;

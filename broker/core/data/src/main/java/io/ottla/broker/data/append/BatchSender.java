@@ -3,7 +3,7 @@ package io.ottla.broker.data.append;
 import io.ottla.broker.data.partition.AppendReply;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.partition.ShardWiring;
-import io.ottla.broker.meter.TopicTraffic;
+import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;

@@ -1,7 +1,7 @@
 package io.ottla.broker.data.cleaner;
 
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.meter.Counter;
+import io.ottla.broker.metrics.Counter;
 import io.ottla.storage.compaction.CompactionCount;
 import io.ottla.storage.compaction.DirtyRange;
 import java.nio.file.Path;

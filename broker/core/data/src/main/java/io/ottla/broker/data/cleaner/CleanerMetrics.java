@@ -1,8 +1,8 @@
 package io.ottla.broker.data.cleaner;
 
 import io.ottla.broker.data.cleaner.CleanerFigures.Uncleanable;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;

@@ -2,7 +2,7 @@ package io.ottla.broker.data.cleaner;
 
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.ShardWiring;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.shard.Shard;
 import io.ottla.controller.configdef.BrokerConfigs;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.ottla.broker.data.logs;
 
 import io.ottla.broker.data.partition.ClusterView;
-import io.ottla.broker.meter.Counter;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.TopicPartition;

@@ -10,7 +10,7 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionLifecycle;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.partition.ShardWiring;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;

@@ -2,7 +2,7 @@ package io.ottla.broker.data.partition;
 
 import io.ottla.broker.data.replica.InSyncChanges;
 import io.ottla.broker.data.zone.Zones;
-import io.ottla.broker.meter.TopicTraffic;
+import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.shard.SendBurst;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardClock;

@@ -2,7 +2,7 @@ package io.ottla.broker.data.repair;
 
 import io.ottla.broker.data.partition.FolderPaces;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.meter.Counter;
+import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.OffsetRange;

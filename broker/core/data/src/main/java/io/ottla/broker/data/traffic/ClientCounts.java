@@ -1,6 +1,6 @@
 package io.ottla.broker.data.traffic;
 
-import io.ottla.broker.meter.traffic.ClientName;
+import io.ottla.broker.metrics.traffic.ClientName;
 import io.ottla.broker.net.dispatch.RequestContext;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.shard.Timers;

@@ -1,6 +1,6 @@
 package io.ottla.broker.data.traffic;
 
-import io.ottla.broker.meter.traffic.ClientName;
+import io.ottla.broker.metrics.traffic.ClientName;
 import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.io.Sizes;

@@ -1,6 +1,6 @@
 package io.ottla.broker.data.traffic;
 
-import io.ottla.broker.meter.traffic.HeavySources;
+import io.ottla.broker.metrics.traffic.HeavySources;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -1,9 +1,9 @@
 package io.ottla.broker.data.zone;
 
 import io.ottla.broker.data.zone.CrossingReads.Cause;
-import io.ottla.broker.meter.Counter;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.dispatch.OwnCall;
 import io.ottla.broker.net.dispatch.RequestContext;

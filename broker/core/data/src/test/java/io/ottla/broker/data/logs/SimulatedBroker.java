@@ -3,7 +3,7 @@ package io.ottla.broker.data.logs;
 import io.ottla.broker.data.cleaner.CleanerSettings;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.dispatch.Access;
 import io.ottla.broker.net.dispatch.ApiHandler;

@@ -1,6 +1,6 @@
 package io.ottla.broker.net.dispatch;
 
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.Answer;
 import io.ottla.broker.net.Exchange;
 import io.ottla.broker.net.Pipeline;

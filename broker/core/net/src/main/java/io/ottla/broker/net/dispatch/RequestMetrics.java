@@ -1,10 +1,10 @@
 package io.ottla.broker.net.dispatch;
 
-import io.ottla.broker.meter.Counter;
-import io.ottla.broker.meter.Histogram;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Metrics;
-import io.ottla.broker.meter.RequestErrors;
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.metrics.Histogram;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;

@@ -1,6 +1,6 @@
 package io.ottla.broker.net.dispatch;
 
-import io.ottla.broker.meter.RequestErrors;
+import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.net.OwnCallers;
 import io.ottla.broker.refusal.Cause;
 import io.ottla.broker.refusal.Refusal;

@@ -1,8 +1,8 @@
 package io.ottla.broker.net.dispatch;
 
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.MetricsRegistry;
-import io.ottla.broker.meter.Sample;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.MetricsRegistry;
+import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.net.FrameClient;
 import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.NetworkServer;

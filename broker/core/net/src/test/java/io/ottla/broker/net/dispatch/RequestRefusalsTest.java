@@ -2,7 +2,7 @@ package io.ottla.broker.net.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.Attachments;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.session.Principal;

@@ -1,6 +1,6 @@
 package io.ottla.broker.part.machine;
 
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.shard.Shards;

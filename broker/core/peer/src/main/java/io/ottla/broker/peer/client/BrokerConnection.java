@@ -1,6 +1,6 @@
 package io.ottla.broker.peer.client;
 
-import io.ottla.broker.meter.RequestErrors;
+import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.peer.ResponseReaders;
 import io.ottla.broker.security.sasl.BorrowedCertificate;

@@ -1,8 +1,8 @@
 package io.ottla.broker.security.sasl;
 
-import io.ottla.broker.meter.Counter;
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.Exchange;
 import io.ottla.broker.refusal.Cause;

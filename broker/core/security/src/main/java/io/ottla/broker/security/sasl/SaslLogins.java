@@ -1,6 +1,6 @@
 package io.ottla.broker.security.sasl;
 
-import io.ottla.broker.meter.Metrics;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.Login;
 import io.ottla.broker.security.oauth.TokenUsers;

@@ -3,7 +3,7 @@ package io.ottla.broker.console.access;
 import io.ottla.broker.console.history.HistoryPages;
 import io.ottla.broker.console.request.Query;
 import io.ottla.broker.console.request.Refusal;
-import io.ottla.broker.meter.RequestErrors;
+import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.dispatch.Access;
 import io.ottla.broker.net.dispatch.Authorizer;

@@ -7,7 +7,7 @@ import io.ottla.broker.console.request.Refusal;
 import io.ottla.broker.console.request.Route;
 import io.ottla.broker.console.schema.OwnRegistry;
 import io.ottla.broker.console.setting.Configured;
-import io.ottla.broker.meter.RequestErrors;
+import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.net.session.Session;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;

@@ -1,6 +1,6 @@
 package io.ottla.broker.console.history;
 
-import io.ottla.broker.meter.traffic.TrafficReport;
+import io.ottla.broker.metrics.traffic.TrafficReport;
 import io.ottla.broker.status.activity.Activity;
 import io.ottla.broker.status.activity.Activity.Usage;
 import io.ottla.broker.status.traffic.TrafficField;

@@ -1,8 +1,8 @@
 package io.ottla.broker.console.history;
 
-import io.ottla.broker.meter.traffic.ClientName;
-import io.ottla.broker.meter.traffic.TrafficAmount;
-import io.ottla.broker.meter.traffic.TrafficReport;
+import io.ottla.broker.metrics.traffic.ClientName;
+import io.ottla.broker.metrics.traffic.TrafficAmount;
+import io.ottla.broker.metrics.traffic.TrafficReport;
 import io.ottla.broker.status.activity.Activity;
 import io.ottla.broker.status.traffic.TrafficRanking;
 import java.util.LinkedHashMap;

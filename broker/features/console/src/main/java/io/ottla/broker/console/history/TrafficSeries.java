@@ -1,6 +1,6 @@
 package io.ottla.broker.console.history;
 
-import io.ottla.broker.meter.traffic.TrafficAmount;
+import io.ottla.broker.metrics.traffic.TrafficAmount;
 import java.util.function.ToDoubleFunction;
 
 /** The history of one user's or one client's traffic. */

@@ -2,9 +2,9 @@ package io.ottla.broker.console.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.meter.traffic.ClientName;
-import io.ottla.broker.meter.traffic.TrafficAmount;
-import io.ottla.broker.meter.traffic.TrafficReport;
+import io.ottla.broker.metrics.traffic.ClientName;
+import io.ottla.broker.metrics.traffic.TrafficAmount;
+import io.ottla.broker.metrics.traffic.TrafficReport;
 import io.ottla.broker.status.traffic.TrafficField;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.ottla.broker.mirror.copy;
 
-import io.ottla.broker.meter.Counter;
+import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.net.dispatch.quota.TokenBucket;
 import io.ottla.broker.peer.FetchShares;
 import java.util.OptionalLong;

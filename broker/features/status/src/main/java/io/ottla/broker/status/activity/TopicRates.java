@@ -1,6 +1,6 @@
 package io.ottla.broker.status.activity;
 
-import io.ottla.broker.meter.TopicTraffic.Sums;
+import io.ottla.broker.metrics.TopicTraffic.Sums;
 import io.ottla.broker.status.activity.Activity.Usage;
 import io.ottla.wire.io.Uuid;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.ottla.broker.status.hot;
 
-import io.ottla.broker.meter.traffic.ClientName;
-import io.ottla.broker.meter.traffic.TrafficAmount;
-import io.ottla.broker.meter.traffic.TrafficReport;
+import io.ottla.broker.metrics.traffic.ClientName;
+import io.ottla.broker.metrics.traffic.TrafficAmount;
+import io.ottla.broker.metrics.traffic.TrafficReport;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.status.traffic.TrafficField;

@@ -1,7 +1,7 @@
 package io.ottla.broker.status.traffic;
 
-import io.ottla.broker.meter.traffic.TrafficReport;
-import io.ottla.broker.meter.traffic.TrafficTally;
+import io.ottla.broker.metrics.traffic.TrafficReport;
+import io.ottla.broker.metrics.traffic.TrafficTally;
 import io.ottla.broker.net.TrafficSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

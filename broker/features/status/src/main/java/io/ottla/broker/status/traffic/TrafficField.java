@@ -1,8 +1,8 @@
 package io.ottla.broker.status.traffic;
 
-import io.ottla.broker.meter.traffic.ClientName;
-import io.ottla.broker.meter.traffic.TrafficAmount;
-import io.ottla.broker.meter.traffic.TrafficReport;
+import io.ottla.broker.metrics.traffic.ClientName;
+import io.ottla.broker.metrics.traffic.TrafficAmount;
+import io.ottla.broker.metrics.traffic.TrafficReport;
 import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.io.Sizes;

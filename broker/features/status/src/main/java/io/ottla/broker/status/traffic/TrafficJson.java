@@ -1,6 +1,6 @@
 package io.ottla.broker.status.traffic;
 
-import io.ottla.broker.meter.traffic.TrafficAmount;
+import io.ottla.broker.metrics.traffic.TrafficAmount;
 import io.ottla.broker.text.json.JsonObject;
 
 /** The fields of rates in the JSON of {@code ottla hot} and the console. */

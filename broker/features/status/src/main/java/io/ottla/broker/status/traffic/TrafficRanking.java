@@ -1,7 +1,7 @@
 package io.ottla.broker.status.traffic;
 
-import io.ottla.broker.meter.traffic.TrafficAmount;
-import io.ottla.broker.meter.traffic.TrafficReport;
+import io.ottla.broker.metrics.traffic.TrafficAmount;
+import io.ottla.broker.metrics.traffic.TrafficReport;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;

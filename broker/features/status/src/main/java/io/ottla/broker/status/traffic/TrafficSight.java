@@ -1,7 +1,7 @@
 package io.ottla.broker.status.traffic;
 
-import io.ottla.broker.meter.traffic.ClientName;
-import io.ottla.broker.meter.traffic.TrafficReport;
+import io.ottla.broker.metrics.traffic.ClientName;
+import io.ottla.broker.metrics.traffic.TrafficReport;
 import io.ottla.broker.net.dispatch.Access;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.controller.access.Operation;

@@ -2,7 +2,7 @@ package io.ottla.broker.status.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.meter.TopicTraffic.Sums;
+import io.ottla.broker.metrics.TopicTraffic.Sums;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.wire.io.Uuid;
 import java.util.List;

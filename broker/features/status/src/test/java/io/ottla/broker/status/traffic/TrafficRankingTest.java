@@ -2,7 +2,7 @@ package io.ottla.broker.status.traffic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.meter.traffic.TrafficAmount;
+import io.ottla.broker.metrics.traffic.TrafficAmount;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

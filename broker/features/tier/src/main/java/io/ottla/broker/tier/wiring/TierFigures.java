@@ -1,7 +1,7 @@
 package io.ottla.broker.tier.wiring;
 
-import io.ottla.broker.meter.BeanValue;
-import io.ottla.broker.meter.Sample;
+import io.ottla.broker.metrics.BeanValue;
+import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.part.Figures;
 import io.ottla.broker.tier.TierSnapshot;
 import io.ottla.broker.tier.read.ReadCounts;

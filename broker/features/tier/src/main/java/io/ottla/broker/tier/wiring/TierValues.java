@@ -1,8 +1,8 @@
 package io.ottla.broker.tier.wiring;
 
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Ranking;
-import io.ottla.broker.meter.Sample;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Ranking;
+import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.tier.TierSnapshot;
 import io.ottla.broker.tier.TierSnapshot.Backlog;
 import io.ottla.broker.tier.TierSnapshot.Led;

@@ -2,8 +2,8 @@ package io.ottla.broker.tier.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.Sample;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.tier.TierSnapshot;
 import io.ottla.broker.tier.read.ReadCounts;
 import io.ottla.storage.remote.RemotePartition;

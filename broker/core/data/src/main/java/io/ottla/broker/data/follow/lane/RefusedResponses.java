@@ -1,6 +1,6 @@
 package io.ottla.broker.data.follow.lane;
 
-import io.ottla.broker.meter.Counter;
+import io.ottla.broker.metrics.Counter;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;

@@ -1,7 +1,7 @@
 package io.ottla.broker.data.follow.lane;
 
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.peer.FetchMemory;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCalls;

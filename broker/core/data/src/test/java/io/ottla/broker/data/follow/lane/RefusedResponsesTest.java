@@ -2,8 +2,8 @@ package io.ottla.broker.data.follow.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.meter.MetricName;
-import io.ottla.broker.meter.MetricsRegistry;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.MetricsRegistry;
 import org.junit.jupiter.api.Test;
 
 class RefusedResponsesTest {

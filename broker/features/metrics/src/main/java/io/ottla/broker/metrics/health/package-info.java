@@ -1,2 +1,0 @@
-/** Tells if a node is ready for work, from the cluster's metadata and the broker's heartbeats. */
-package io.ottla.broker.metrics.health;
