@@ -72,6 +72,8 @@ class AbsentWhenOffTest {
                         || line.contains("io.ottla.broker.cli.LogFiles")
                         || line.contains("logback.core.rolling")
                         || line.contains("org.jose4j")
+                        || line.contains("tools.jackson")
+                        || line.contains("org.bouncycastle")
                         || line.contains("org.snakeyaml")
                         || line.matches(".*] io[.]ottla[.]\\S*[pP]rovision.*")
                         || line.matches(".*] io[.]ottla[.]\\S*[pP]lugin.*")
