@@ -132,8 +132,9 @@
     <camel.version>4.22.3</camel.version>
     <checkstyle.version>14.6.0</checkstyle.version>
     <errorprone.version>2.54.0</errorprone.version>
-    <flink.version>2.2.1</flink.version>
-    <flink-connector-kafka.version>5.0.0-2.2</flink-connector-kafka.version>
+    <!-- The newest complete release of the Flink for which the connector is made. -->
+    <flink.version>2.3.0</flink.version>
+    <flink-connector-kafka.version>5.1.0-2.3</flink-connector-kafka.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
     <jmx-exporter.version>1.0.1</jmx-exporter.version>
@@ -145,6 +146,7 @@
     <reactor-kafka.version>1.3.25</reactor-kafka.version>
     <spring-boot.version>4.2.1</spring-boot.version>
     <spring-kafka.version>4.2.1</spring-kafka.version>
+    <!-- The newest version that is complete on Maven Central. -->
     <strimzi-api.version>1.2.0</strimzi-api.version>
     <strimzi-oauth.version>0.18.1</strimzi-oauth.version>
     <testcontainers.version>2.0.5</testcontainers.version>
