@@ -124,7 +124,7 @@ class RelocatedBrokerTest {
     @Test
     void aProgramOfAnEarlierReleaseRuns() throws Exception {
         try (var application = new Application("org.apache.kafka.")) {
-            application.add(Path.of("../library/src/test/resources/release/control-3.jar"));
+            application.add(Path.of("../src/test/resources/release/control-3.jar"));
             var program = (Callable<?>)
                     application.loadClass("ControlProgram").getConstructor().newInstance();
 
