@@ -15,6 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 @Tag("long")
 class WithoutRegistryTest {
+    /** The few classes by which the registry checks its keys, and waits for its first use. */
+    private static final String ENTRANCES =
+            ".*[.](SchemasFeature|SchemasKeys|SchemaPart|SchemaValidator|RegistryPort)\\b.*";
+
     /** Uses the console, in a process of its own. */
     static final class Visit {
         private Visit() {}
@@ -63,6 +67,7 @@ class WithoutRegistryTest {
 
         assertThat(Files.readAllLines(folder.resolve("classes")))
                 .noneMatch(line -> line.matches(".*] (com[.]nimbusds|\\S*[.]console[.]oidc)[.].*"))
+                .filteredOn(line -> !line.matches(ENTRANCES))
                 .filteredOn(line -> line.matches(".*] io[.]ottla[.]((broker[.])?schemas[.]|\\S*[.]MessagePage ).*"))
                 .singleElement()
                 .asString()

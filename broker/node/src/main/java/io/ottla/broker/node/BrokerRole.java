@@ -35,7 +35,6 @@ import java.util.concurrent.TimeoutException;
 
 /** A node's broker: the list of its parts, and the steps of their start. Used on the thread that starts the node. */
 final class BrokerRole implements Broker {
-
     private final Node node;
     private final NetworkWiring network;
     private final MembershipWiring membership;
@@ -69,7 +68,6 @@ final class BrokerRole implements Broker {
         membership = new MembershipWiring(node, network, RegisteredDirs.of(dirs));
         partitions = new PartitionWiring(node, network.shards(), dirs, membership, membership::epoch);
         PartitionService service = partitions.service();
-
         replication = new ReplicationWiring(node, network, service, membership::epoch);
         clock = new ClockWiring(node, service, replication, partitions.clockHold());
         for (BrokerPart part : ofFeatures) {
@@ -79,10 +77,8 @@ final class BrokerRole implements Broker {
         groups = new GroupWiring(node, service, shareStates);
         var transactions =
                 new TransactionWiring(node, network.shards(), service, groups, replication.others(), membership::epoch);
-
         traffic = new TrafficWiring(node, network.shards(), service, transactions.guards());
         deadLetters = new DeadLetterWiring(node, service, replication);
-
         shares = new ShareWiring(node, service, shareStates, deadLetters, traffic.quotas());
         repair = new RepairWiring(node, network, service, replication, membership::epoch);
         stalls = new StallWiring(node, network, membership, partitions, replication.others());
@@ -166,7 +162,6 @@ final class BrokerRole implements Broker {
         parts.forEach(part -> handlers.add(part.handlers(cluster)));
         handlers.add(quorum.map(QuorumEndpoint::voterHandlers)
                 .orElseGet(() -> QuorumHandlers.forLoneVoter(cluster.controller())));
-
         return handlers.table(cluster.link())
                 .chargedBy(new ResponseCosts(cluster.controller()::image, node.budget()))
                 .namingTopicsBy(id -> partitions().views().current().nameOf(id));

@@ -44,15 +44,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Starts a node: its listeners, data folders and controller, and the broker if it has that role. Serves for one start,
  * on the caller's thread.
  */
 public final class NodeStart {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
 
     private final Node node;
     private final NodeConfig settings;

@@ -54,7 +54,7 @@ class AbsentWhenOffTest {
                         || line.contains("io.ottla.broker.status.lag")
                         || line.contains("io.ottla.broker.status.activity")
                         || line.contains("io.ottla.broker.status.hot")
-                        || line.matches(".*io[.]ottla[.]broker[.](data|metrics|observe)[.]traffic.*")
+                        || line.matches(".*io[.]ottla[.]broker[.](data|meter|status)[.]traffic.*")
                         || line.contains("io.ottla.broker.net.ConnectionTraffic")
                         || line.contains("io.ottla.broker.monitoring.jmx")
                         || line.contains("JmxPart")

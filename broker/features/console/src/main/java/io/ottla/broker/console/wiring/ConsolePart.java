@@ -15,7 +15,6 @@ import io.ottla.broker.console.access.OwnAuthorizer;
 import io.ottla.broker.console.action.Declarations;
 import io.ottla.broker.console.history.HistorySource;
 import io.ottla.broker.console.history.Recorder;
-import io.ottla.broker.console.schema.OwnRegistry;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.mirror.wiring.MirrorPart;
 import io.ottla.broker.net.tls.TlsEndpoints;
@@ -32,7 +31,6 @@ import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.client.NodeClient;
 import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.provision.wiring.ProvisionPart;
-import io.ottla.broker.schemas.SchemaService;
 import io.ottla.broker.schemas.wiring.RegistryPort;
 import io.ottla.broker.status.lag.OwnQueues;
 import io.ottla.broker.status.wiring.ActivityPart;
@@ -114,7 +112,7 @@ final class ConsolePart implements BrokerPart {
                 node.metrics(),
                 findingsOf(broker, parts),
                 new OwnQueues(broker::sharePartitions),
-                parts.find(RegistryPort.class).map(port -> registryOf(broker, port.service())),
+                parts.find(RegistryPort.class).map(port -> RegistryAccess.of(port, broker, security.source(), node)),
                 parts.find(MirrorPart.class)
                         .map(_ -> new MirrorLags(broker.partitions().views()::current)),
                 authorizerOf(broker),
@@ -131,16 +129,6 @@ final class ConsolePart implements BrokerPart {
                         topic -> views.current().settingsOf(topic).isTiered()));
         return new Findings.Source(
                 faults::isDiskHanging, faults::troubledReplicas, faults::keptOffsets, tiers, faults::signs);
-    }
-
-    /** The console reads and registers schemas without the registry's port. */
-    private OwnRegistry registryOf(Broker broker, SchemaService service) {
-        return new OwnRegistry(
-                service,
-                new OwnRegistry.Routes(service::answer, service::rehearse),
-                broker.network().authorizer(),
-                security.source().name(),
-                node.clockMs());
     }
 
     private OwnAuthorizer authorizerOf(Broker broker) {
