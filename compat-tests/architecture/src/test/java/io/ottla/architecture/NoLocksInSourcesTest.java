@@ -48,7 +48,8 @@ class NoLocksInSourcesTest {
         Path folder = Checkout.root().resolve(module);
         List<Path> sources = new ArrayList<>();
         try (Stream<Path> files = Files.walk(folder)) {
-            files.filter(file -> MAIN_SOURCE.matches(file) && !file.startsWith(REGISTRY)).forEach(sources::add);
+            files.filter(file -> MAIN_SOURCE.matches(file) && !file.startsWith(REGISTRY))
+                    .forEach(sources::add);
         }
         return sources;
     }

@@ -49,7 +49,7 @@ public final class Partition {
     private final AtomicLong leaderBytes = new AtomicLong();
     private TopicSettings settings;
     private Leadership leadership;
-    private Role role = Role.FOLLOWER;
+    private Role role = new Role.Follower();
     /** The time at which this broker last lost the leadership, or won it in an election. */
     private long leadChangedMs = NEVER;
 

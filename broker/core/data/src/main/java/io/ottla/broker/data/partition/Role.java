@@ -11,9 +11,6 @@ import java.util.List;
  * <p>The default methods describe a replica that no follower copies.
  */
 sealed interface Role {
-    Role FOLLOWER = new Follower();
-    Role ONLY_REPLICA = new OnlyReplica();
-
     /** Another broker leads, or none does. */
     record Follower() implements Role {}
 
@@ -66,7 +63,7 @@ sealed interface Role {
     default Role after(Leadership decided, long epochStartOffset, long steadyMs) {
         Leadership.Followed followed = decided.followed();
         if (followed == null) {
-            return decided.leads() ? ONLY_REPLICA : FOLLOWER;
+            return decided.leads() ? new OnlyReplica() : new Follower();
         }
         Replication replication = this instanceof Leader leader
                 ? leader.replication()

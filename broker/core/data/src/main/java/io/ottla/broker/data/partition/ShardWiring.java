@@ -32,9 +32,11 @@ public final class ShardWiring {
     private final ProgressWaits waits = new ProgressWaits();
     private final EarlyRequests early = new EarlyRequests();
     private final DirtyCheckpoints dirtyCheckpoints = new DirtyCheckpoints();
-    private final ClientCounts clients = new ClientCounts();
     private final WriteBehind writeBehind;
     private final Preloads preloads;
+
+    /** Null until a user asks who writes to a partition. */
+    private ClientCounts clients;
 
     /** @param readers run reads from the disk; {@code diskThreads} run all other work on it */
     ShardWiring(
@@ -172,7 +174,11 @@ public final class ShardWiring {
         return dirtyCheckpoints;
     }
 
+    /** Only the shard may ask, since the first call creates the counts. */
     public ClientCounts clients() {
+        if (clients == null) {
+            clients = new ClientCounts();
+        }
         return clients;
     }
 }
