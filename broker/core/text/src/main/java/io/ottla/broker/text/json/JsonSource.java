@@ -130,7 +130,7 @@ public final class JsonSource {
                     numbers.add(new WrittenNumber(pointer, startOfToken(parser), parser.getString()));
                 }
             }
-            return numbers;
+            return List.copyOf(numbers);
         } catch (JacksonException _) {
             return List.of();
         }
