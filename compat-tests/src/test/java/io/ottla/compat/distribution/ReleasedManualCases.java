@@ -30,7 +30,7 @@ import org.junit.jupiter.api.TestFactory;
 class ReleasedManualCases {
     static final String UNPACKED = "ottla.unpacked";
 
-    private static final String SAMPLE = "compat-tests/src/test/resources/distribution/manual-1.3.0.txt";
+    private static final String SAMPLE = "compat-tests/src/test/resources/distribution/manual-1.4.0.txt";
 
     /** Kafka's tools exit with 1 both for a wrong option and for a failure, so only the text tells them apart. */
     private static final Pattern WRONG_USE =

@@ -22,31 +22,31 @@ import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that three nodes open the data folders and the tiered storage of an earlier release (commit bb1f3c956).
- * {@link TieredSample} made {@code cluster-3.zip} with that release's jars, and wrote to {@code cluster-3.txt} what clients
- * found there. Neither file is ever made anew.
+ * Tests that three nodes open the data folders and the tiered storage of earlier releases. {@link TieredSample} made each
+ * {@code .zip} with a release's jars, and wrote to the {@code .txt} what clients found there. No file is ever made anew.
  */
 @Timeout(300)
 @Guarantee("stored-data")
 class StoredTieredClusterTest {
-    private static final String STORED = "/datafolder/cluster-3";
+    /** The sample of commit bb1f3c956. */
+    private static final String OF_PRE_RELEASE = "/datafolder/cluster-3";
+
+    private static final String OF_1_4_0 = "/datafolder/cluster-1.4.0";
 
     @TempDir
     private Path folder;
 
     private List<String> expected;
 
-    @BeforeEach
-    void unpack() throws IOException {
-        try (InputStream zip = getClass().getResourceAsStream(STORED + ".zip");
-                InputStream text = getClass().getResourceAsStream(STORED + ".txt")) {
+    private void unpack(String sample) throws IOException {
+        try (InputStream zip = getClass().getResourceAsStream(sample + ".zip");
+                InputStream text = getClass().getResourceAsStream(sample + ".txt")) {
             StoredFolders.unpack(zip, folder);
             expected = new String(text.readAllBytes(), UTF_8).lines().toList();
         }
@@ -55,12 +55,21 @@ class StoredTieredClusterTest {
     @Test
     @Tag("full")
     void opensWholeAfterACleanStop() throws Exception {
+        unpack(OF_PRE_RELEASE);
+        assertOpensWhole();
+    }
+
+    @Test
+    @Tag("long")
+    void theClusterOfTheFormerReleaseOpensWhole() throws Exception {
+        unpack(OF_1_4_0);
         assertOpensWhole();
     }
 
     @Test
     @Tag("long")
     void opensWholeIfAllLogsAreRecovered() throws Exception {
+        unpack(OF_PRE_RELEASE);
         for (Path file : Folders.files(folder)) {
             if (file.endsWith(".kafka_cleanshutdown") || file.endsWith("recovery-point-offset-checkpoint")) {
                 Files.delete(file);
@@ -71,7 +80,8 @@ class StoredTieredClusterTest {
 
     /** No node runs here, since it would delete the file a week after the cut. */
     @Test
-    void theRecordThatWasCutOffCanBeSalvaged() {
+    void theRecordThatWasCutOffCanBeSalvaged() throws IOException {
+        unpack(OF_PRE_RELEASE);
         assertThat(SalvagedRecords.in(folder.resolve("1a"), folder.resolve("1b")))
                 .singleElement()
                 .asString()
@@ -86,10 +96,7 @@ class StoredTieredClusterTest {
             nodes.start(TieredSample.settings(folder));
             nodes.awaitAllInSync();
 
-            // Soon after the start, the cluster adds the note of its store to the settings of all brokers.
-            assertThat(TieredSample.read(nodes))
-                    .map(line -> line.replace(", " + ClusterClaim.KEY + "=null}", "}"))
-                    .containsExactlyElementsOf(expected);
+            assertThat(withoutClaim(TieredSample.read(nodes))).containsExactlyElementsOf(withoutClaim(expected));
             StoredClusterTest.assertUsersHaveTheirRights(nodes);
             StoredClusterTest.assertOpenTransactionIsAborted(nodes);
             assertGroupsGoOn(nodes);
@@ -100,6 +107,13 @@ class StoredTieredClusterTest {
             assertThat(logs.warnings()).isEmpty();
             assertThat(tier.warnings()).isEmpty();
         }
+    }
+
+    /** Soon after a start, the cluster adds the note of its store to the settings of all brokers. */
+    private static List<String> withoutClaim(List<String> lines) {
+        return lines.stream()
+                .map(line -> line.replace(", " + ClusterClaim.KEY + "=null}", "}"))
+                .toList();
     }
 
     /** The stored members are known, and a new worker gets the unfinished jobs with their delivery counts. */
