@@ -6,8 +6,8 @@ import io.ottla.broker.data.partition.AppendReply;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.partition.TopicSettings;
-import io.ottla.broker.data.traffic.ClientCounts;
 import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.net.dispatch.ApiHandler;
 import io.ottla.broker.net.dispatch.Permit;
@@ -181,7 +181,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
                     for (int i = 0; i < part.size(); i++) {
                         int item = part.place(i);
                         IncomingBatch batch = batches.get(item);
-                        countClient(partitions.wiringOf(part.shard()).clients(), batch, context);
+                        countClient(partitions.wiringOf(part.shard()), batch, context);
                         shard.append(
                                 batch,
                                 context,
@@ -213,9 +213,9 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         }
     }
 
-    private static void countClient(ClientCounts clients, IncomingBatch batch, RequestContext context) {
-        if (clients.isWatched(batch.partition()) && batch.admission() instanceof Admission.Admitted admitted) {
-            clients.count(batch.partition(), context, admitted.batch());
+    private static void countClient(ShardWiring shard, IncomingBatch batch, RequestContext context) {
+        if (shard.countsClientsOf(batch.partition()) && batch.admission() instanceof Admission.Admitted admitted) {
+            shard.clients().count(batch.partition(), context, admitted.batch());
         }
     }
 

@@ -3,6 +3,7 @@ package io.ottla.broker.data.partition;
 import io.ottla.broker.data.traffic.ClientCounts;
 import io.ottla.broker.data.wait.EarlyRequests;
 import io.ottla.broker.shard.Shard;
+import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.environment.LogEnvironment;
 import java.util.function.BooleanSupplier;
 
@@ -172,6 +173,11 @@ public final class ShardWiring {
 
     public DirtyCheckpoints dirtyCheckpoints() {
         return dirtyCheckpoints;
+    }
+
+    /** True while a user watches who writes to the partition. Only the shard may ask. */
+    public boolean countsClientsOf(TopicPartition partition) {
+        return clients != null && clients.isWatched(partition);
     }
 
     /** Only the shard may ask, since the first call creates the counts. */
