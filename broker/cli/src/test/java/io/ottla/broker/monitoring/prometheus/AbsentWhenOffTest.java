@@ -39,6 +39,9 @@ class AbsentWhenOffTest {
         List<String> loaded = classesOfAStart();
 
         assertThat(loaded).anyMatch(line -> line.contains("io.ottla.broker.metrics.MetricsRegistry"));
+        // The first JSON is the audit log's line about the rehearsal's topic.
+        assertThat(loaded.stream().takeWhile(line -> !line.contains("audit.MetadataLines")))
+                .noneMatch(line -> line.contains("tools.jackson"));
         assertThat(loaded)
                 .filteredOn(line -> ENTRANCES.stream().noneMatch(line::contains))
                 .noneMatch(line -> line.contains("io.ottla.broker.monitoring.prometheus")
@@ -72,7 +75,6 @@ class AbsentWhenOffTest {
                         || line.contains("io.ottla.broker.cli.LogFiles")
                         || line.contains("logback.core.rolling")
                         || line.contains("org.jose4j")
-                        || line.contains("tools.jackson")
                         || line.contains("org.bouncycastle")
                         || line.contains("org.snakeyaml")
                         || line.matches(".*] io[.]ottla[.]\\S*[pP]rovision.*")

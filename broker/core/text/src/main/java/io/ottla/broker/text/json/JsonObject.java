@@ -20,12 +20,6 @@ import tools.jackson.core.json.JsonWriteFeature;
  * element. For use by one thread.
  */
 public final class JsonObject {
-    private static final JsonFactory GENERATORS = JsonFactory.builder()
-            .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
-            .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8, JsonWriteFeature.WRITE_HEX_UPPER_CASE)
-            .characterEscapes(new ScriptSafeEscapes())
-            .build();
-
     /** Each value is null, a string, a number, a boolean, or a list or map of such values. */
     private final Map<String, Object> fields = new LinkedHashMap<>();
 
@@ -130,7 +124,7 @@ public final class JsonObject {
     /** The object so far, as JSON in ASCII. */
     public byte[] toBytes() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        CompactJson.write(fields, GENERATORS, bytes);
+        CompactJson.write(fields, Generators.FACTORY, bytes);
         return bytes.toByteArray();
     }
 
@@ -138,6 +132,15 @@ public final class JsonObject {
     @Override
     public String toString() {
         return new String(toBytes(), StandardCharsets.US_ASCII);
+    }
+
+    /** A class of its own, so that an object that is never printed, such as a disabled log line, loads no Jackson. */
+    private static final class Generators {
+        static final JsonFactory FACTORY = JsonFactory.builder()
+                .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+                .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8, JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+                .characterEscapes(new ScriptSafeEscapes())
+                .build();
     }
 
     /** Selects the numeric escape for each control character, and for the characters of HTML's markup. */
