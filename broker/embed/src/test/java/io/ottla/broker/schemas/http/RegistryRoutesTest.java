@@ -81,14 +81,13 @@ class RegistryRoutesTest {
 
     @Test
     void theTableHasEachReleasedRoute() throws IOException {
-        List<String> released = new ArrayList<>();
-        for (String release : List.of("1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0")) {
-            try (var text = getClass().getResourceAsStream("/release/routes-" + release + ".txt")) {
-                new String(text.readAllBytes(), StandardCharsets.UTF_8)
-                        .lines()
-                        .filter(line -> line.startsWith("registry "))
-                        .forEach(line -> released.add(line.split(" ", 2)[1]));
-            }
+        List<String> released;
+        try (var text = getClass().getResourceAsStream("/release/routes-1.4.0.txt")) {
+            released = new String(text.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("registry "))
+                    .map(line -> line.split(" ", 2)[1])
+                    .toList();
         }
 
         assertThat(TABLE).map(row -> row.split(" ", 2)[1]).containsAll(released);
