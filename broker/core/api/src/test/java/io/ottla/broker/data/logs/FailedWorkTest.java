@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -74,6 +77,22 @@ class FailedWorkTest {
         broker.disk.heal();
         assertThat(append("topic")).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
         assertThat(append("other")).isEqualTo(ErrorCode.NONE);
+    }
+
+    @Test
+    void failedWorkOnADeletedLogLeavesTheNextTopicOfItsNameOnline() {
+        Uuid id = broker.createTopic("topic", 1);
+        Partition deleted = broker.partition("topic", 0);
+        broker.deleteTopic(id);
+        broker.createTopic("topic", 1);
+
+        ShardWiring wiring = broker.service.partitions().wiringOf(deleted.name());
+        wiring.shard()
+                .sendEvenIfFull(turn ->
+                        wiring.failures().guarded(deleted, turn, () -> Invariant.check(false, "the work succeeds")));
+        broker.settle();
+
+        assertThat(append("topic")).isEqualTo(ErrorCode.NONE);
     }
 
     private void breakFlushesOf(String topic) {

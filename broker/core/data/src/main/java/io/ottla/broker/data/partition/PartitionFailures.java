@@ -226,6 +226,9 @@ public final class PartitionFailures {
     void workFailed(Partition partition, RuntimeException failure, ShardTurn turn) {
         if (failure instanceof StorageFailure refused) {
             failed(partition, refused, turn);
+        } else if (!partition.isOnline()) {
+            // The name may belong to a new topic by now, which must stay online.
+            LOG.error("Work on {} failed after the partition went offline or was deleted", partition, failure);
         } else {
             if (failure instanceof CorruptLogException corrupt) {
                 damaged(partition, corrupt.damage(), turn);
