@@ -14,7 +14,7 @@ final class UnfinishedJson implements AutoCloseable {
 
     /** Returns true if a bracket is still open after this line. A syntax error ends the value. */
     boolean continuesAfter(String line) {
-        byte[] bytes = (line + "\n").getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = (JsonSource.withoutHalfPairs(line) + "\n").getBytes(StandardCharsets.UTF_8);
         try {
             ((ByteArrayFeeder) parser.nonBlockingInputFeeder()).feedInput(bytes, 0, bytes.length);
             while (parser.nextToken() != JsonToken.NOT_AVAILABLE) {

@@ -90,12 +90,16 @@ public final class JsonWalk {
         if (!beginsWithOneOf("\"[")) {
             return false;
         }
-        try (JsonParser parser = PARSERS.createParser(ObjectReadContext.empty(), json)) {
+        try (JsonParser parser = newParser()) {
             parser.nextToken();
             return parser.skipChildren().nextToken() == null;
         } catch (JacksonException _) {
             return false;
         }
+    }
+
+    private JsonParser newParser() {
+        return PARSERS.createParser(ObjectReadContext.empty(), JsonSource.withoutHalfPairs(json));
     }
 
     /** Spares most texts that are no JSON the cost of the parser's exception. */
@@ -108,7 +112,7 @@ public final class JsonWalk {
         if (!beginsWithOneOf("\"[{")) {
             return;
         }
-        try (JsonParser parser = PARSERS.createParser(ObjectReadContext.empty(), json)) {
+        try (JsonParser parser = newParser()) {
             parser.nextToken();
             value(parser, 0);
         } catch (JacksonException _) {

@@ -75,7 +75,7 @@ public final class Json {
      * Replaces the escape of each surrogate by the surrogate itself. Jackson refuses a name with an escaped half of a
      * pair, but the RFC allows such names, and a schema registry may have stored them.
      */
-    public static String withPlainSurrogates(String json) {
+    private static String withPlainSurrogates(String json) {
         if (json.indexOf('\\') < 0) {
             return json;
         }

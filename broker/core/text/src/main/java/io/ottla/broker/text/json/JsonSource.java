@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -20,6 +21,10 @@ import tools.jackson.core.json.JsonFactory;
 public final class JsonSource {
     /** The most levels of objects and arrays in a text. */
     private static final int DEPTH_MAX = 1_000;
+
+    /** An escaped backslash, the escapes of a surrogate pair, or in group 1 the escape of half a pair. */
+    private static final Pattern SURROGATE_ESCAPES =
+            Pattern.compile("\\\\(?:\\\\|u(?i:d[89ab]\\w\\w)\\\\u(?i:d[c-f]\\w\\w)|(u(?i:d[89a-f])\\p{XDigit}{2}))");
 
     /**
      * The strict parsers. They share no table of names, which untrusted texts could fill. Callers limit the length of
@@ -46,7 +51,18 @@ public final class JsonSource {
     private JsonSource() {}
 
     static JsonParser parserOf(String json) {
-        return PARSERS.createParser(ObjectReadContext.empty(), json);
+        return PARSERS.createParser(ObjectReadContext.empty(), withoutHalfPairs(json));
+    }
+
+    /**
+     * Replaces each escaped half of a surrogate pair by the escape of U+FFFD, since Jackson refuses a name with such a
+     * half. The length stays the same, so the positions of a parser hold for the given text too.
+     */
+    public static String withoutHalfPairs(String json) {
+        if (!json.contains("\\ud") && !json.contains("\\uD")) {
+            return json;
+        }
+        return SURROGATE_ESCAPES.matcher(json).replaceAll(escape -> escape.group(1) == null ? "$0" : "\\\\uFFFD");
     }
 
     /**

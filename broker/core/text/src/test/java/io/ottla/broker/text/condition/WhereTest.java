@@ -37,6 +37,14 @@ class WhereTest {
         return search(condition).judge(new Parts(value));
     }
 
+    /** JavaScript writes such a name if a program has truncated it within an emoji. */
+    @Test
+    void aNameWithHalfOfASurrogatePairHidesNoLaterField() {
+        String value = "{\"x\\ud83d\":0,\"\\ude00\":0,\"a\":\"\\ud83d\\ude00\"}";
+
+        assertThat(judge("value.a = \uD83D\uDE00", value)).isEqualTo(Where.Verdict.HOLDS);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             value.a=1                       | { "b" : {"a":2} , "a" : 1.0 }   | HOLDS

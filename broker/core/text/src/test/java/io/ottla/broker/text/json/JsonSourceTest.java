@@ -32,6 +32,16 @@ class JsonSourceTest {
     }
 
     @Test
+    void aNameMayHaveHalfOfASurrogatePair() throws InvalidJsonException {
+        String value = "{\"\\ud83d\":7,\"\\\\ud83d\\uDE00\":\"\\ud83d\"}";
+        String json = "{\"a\": " + value + "}";
+
+        assertThat(JsonSource.members(json)).isEqualTo(Map.of("a", value));
+        assertThat(JsonSource.compact(json)).isEqualTo(json.replace(" ", ""));
+        assertThat(JsonSource.numbers(json)).extracting(WrittenNumber::start).containsExactly(json.indexOf('7'));
+    }
+
+    @Test
     void theMemberWithAnInvalidValueIsNamed() {
         assertThatExceptionOfType(InvalidJsonException.class)
                 .isThrownBy(() -> JsonSource.members("{\"a\":1,\"b\":{\"c\":}}"))
