@@ -92,7 +92,8 @@ class MoveWithStoreTest {
         String prefix = PropertiesFile.read(file(line)).values().get(PREFIX);
 
         try (var after = new BrokerOnBucket(
-                        folder, settings -> settings.data(folder).set(PREFIX, prefix));
+                        folder,
+                        settings -> settings.data(folder.resolve("data")).set(PREFIX, prefix));
                 var consumer = after.consumer("readers")) {
             consumer.assign(List.of(ORDERS));
             consumer.seek(ORDERS, 0);
