@@ -1,16 +1,21 @@
 package io.ottla.tools;
 
+import io.ottla.broker.text.FileText;
 import io.ottla.broker.text.option.WrongUseException;
 import io.ottla.broker.text.option.profile.ClusterOptions;
 import io.ottla.broker.text.option.profile.Profile;
 import io.ottla.broker.text.option.profile.Profiles;
 import io.ottla.tools.ToolCall.CalledBy;
-import io.ottla.tools.command.ClientSettings;
 import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -45,7 +50,9 @@ final class ClusterArguments {
     // Kafka's tools also take the beginning of an option's name. kafka-cluster has short options too.
     private static final Pattern ADDRESS = Pattern.compile("--b(=.*)?|--?bo.*");
     private static final Pattern ADDRESS_AS_PROPERTY = Pattern.compile("(--.*prop.*=)?bootstrap\\.servers=.*");
-    private static final Pattern SETTINGS =
+
+    /** The options that name a file of a client's settings. */
+    static final Pattern SETTINGS =
             Pattern.compile("--(command-c|consumer[.-]config|producer\\.config|admin\\.config|config-file).*");
 
     private static final Set<String> READING_STEPS = Set.of(
@@ -166,16 +173,21 @@ final class ClusterArguments {
         return DEFAULT_ADDRESS;
     }
 
-    /** Leaves a pipe alone, since it can be read only once. */
+    /**
+     * Refuses no encoding, since Kafka's tools also accept ISO 8859-1, and would then ask the default address. Leaves a
+     * pipe alone, since it can be read only once.
+     */
     private static Optional<String> addressIn(String file) {
         if (!new File(file).isFile()) {
             return Optional.empty();
         }
-        try {
-            return Optional.ofNullable(ClientSettings.read(file).get(SERVERS_KEY))
-                    .map(servers -> servers.toString().replaceAll("\\s", ""))
+        try (InputStream in = new FileInputStream(file)) {
+            Properties settings = new Properties();
+            settings.load(new StringReader(FileText.decode(FileText.bytes(in))));
+            return Optional.ofNullable(settings.getProperty(SERVERS_KEY))
+                    .map(servers -> servers.replaceAll("\\s", ""))
                     .filter(servers -> !servers.isEmpty());
-        } catch (WrongUseException toldByTheTool) {
+        } catch (IOException | IllegalArgumentException toldByTheTool) {
             return Optional.empty();
         }
     }

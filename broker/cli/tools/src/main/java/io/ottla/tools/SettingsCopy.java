@@ -1,23 +1,25 @@
 package io.ottla.tools;
 
+import io.ottla.broker.text.option.WrongUseException;
+import io.ottla.tools.command.ClientSettings;
 import io.ottla.tools.command.FailedException;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
+import java.util.Properties;
 import java.util.stream.Stream;
 
 /** Replaces a client's settings in the arguments of Kafka's tools by a copy, where the original file will not do. */
 final class SettingsCopy {
-    private static final Set<String> OPTIONS = Set.of("--command-config", "--consumer.config", "--producer.config");
-    private static final byte[] BYTE_ORDER_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
+    private static final char BYTE_ORDER_MARK = 0xFEFF;
     private static final int BYTES_MAX = 1 << 20;
 
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
@@ -32,14 +34,29 @@ final class SettingsCopy {
 
     private SettingsCopy() {}
 
-    /** Kafka's tools take a byte order mark for a part of the first key, and so would ignore that setting. */
+    /**
+     * Kafka's tools read each file as ISO 8859-1. They would ignore the first setting after a byte order mark, and all
+     * settings in UTF-16, such as those for TLS. So they get a copy of such a file in their own encoding.
+     *
+     * @throws WrongUseException if such a file is no valid text, as UTF-16 without a mark
+     */
     static List<String> withoutByteOrderMark(List<String> arguments) {
         return replace(arguments, file -> {
-            byte[] bytes = new File(file).isFile() ? read(file) : new byte[0];
-            return Arrays.mismatch(bytes, BYTE_ORDER_MARK) == BYTE_ORDER_MARK.length
-                    ? store(Arrays.copyOfRange(bytes, BYTE_ORDER_MARK.length, bytes.length))
-                    : file;
+            if (!new File(file).isFile() || isForKafka(read(file))) {
+                return file;
+            }
+            Properties settings = new Properties();
+            settings.putAll(ClientSettings.read(file));
+            ByteArrayOutputStream escaped = new ByteArrayOutputStream();
+            settings.store(escaped, null);
+            return store(escaped.toByteArray());
         });
+    }
+
+    /** Each key in UTF-16 or UTF-32 has zero bytes. */
+    private static boolean isForKafka(byte[] bytes) {
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        return text.indexOf(BYTE_ORDER_MARK) < 0 && text.indexOf(0) < 0;
     }
 
     /** A pipe can be read only once, and a child process cannot open a descriptor such as {@code /dev/fd/63}. */
@@ -54,9 +71,10 @@ final class SettingsCopy {
         List<String> replaced = new ArrayList<>(arguments);
         for (int index = 0; index < arguments.size(); index++) {
             String[] parts = arguments.get(index).split("=", 2);
-            if (OPTIONS.contains(parts[0]) && parts.length == 2) {
+            boolean namesSettings = ClusterArguments.SETTINGS.matcher(parts[0]).matches();
+            if (namesSettings && parts.length == 2) {
                 replaced.set(index, parts[0] + "=" + replace(parts[1], replacement));
-            } else if (OPTIONS.contains(parts[0]) && index + 1 < arguments.size()) {
+            } else if (namesSettings && index + 1 < arguments.size()) {
                 replaced.set(index + 1, replace(arguments.get(index + 1), replacement));
             }
         }

@@ -1,5 +1,6 @@
 package io.ottla.tools;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -164,6 +165,16 @@ class ClusterArgumentsTest {
         Path own = Files.writeString(home.resolve("own"), text);
 
         assertThat(arguments("topics --list --command-config " + own)).startsWith("@x:1,y:2 --list");
+    }
+
+    @Test
+    void theAddressComesFromAFileInTheEncodingOfKafkasTools() throws IOException {
+        Path own = Files.writeString(home.resolve("own"), "# Müller\nbootstrap.servers=x:1\n", ISO_8859_1);
+
+        assertThat(arguments("kafka-producer-perf-test --command-config " + own))
+                .isEqualTo("--command-config " + own);
+        Files.delete(profiles);
+        assertThat(arguments("topics --list --command-config " + own)).startsWith("@x:1 --list");
     }
 
     @ParameterizedTest
