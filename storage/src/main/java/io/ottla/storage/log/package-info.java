@@ -7,6 +7,7 @@
  * <pre>
  *   partition          puts the parts together, and hands them out
  *   tier               the log's side of tiered storage
+ *   repair             replaces damaged segments by the records of another replica
  *   cut                removes records, at the start or at the end
  *   compact            replaces segments by compacted ones
  *   append   read      stage and write batches; find them again

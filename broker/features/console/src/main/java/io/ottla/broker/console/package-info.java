@@ -54,7 +54,7 @@
  * <p><b>Changes</b> are a message that is sent, and the actions of {@code action}. {@code ottla.console.writes} says
  * which are allowed. Pages of other sites can make none: {@code Guard} requires a header that they cannot add.
  *
- * <p>The console is in this module because another jar would delay each start. Its classes are loaded only if
+ * <p>Each start loads {@code ConsoleFeature} and {@code ConsoleKeys}. The console itself is loaded only if
  * {@code ottla.console.listener} is set.
  */
 package io.ottla.broker.console;
