@@ -16,7 +16,7 @@ _ottla_split() {
         ;;
       \' | \") quote=$character ;;
       \'\' | \"\") quote='' ;;
-      \\ | \"\\) word+=${1:++i:1} ;;
+      \\ | \"\\) i=$((i + 1)) && word+=${1:i:1} ;;
       *) word+=$character ;;
     esac
     is_word=yes

@@ -121,6 +121,26 @@ class ProfileInShellsTest {
     }
 
     @Test
+    void theCheckIgnoresTheOptionsForTheBrokersJvm() throws IOException {
+        String options = "JAVA_TOOL_OPTIONS=-Xlog:gc JDK_JAVA_OPTIONS=-Xlog:gc _JAVA_OPTIONS=-Xlog:gc OTTLA_HEAP=1";
+
+        assertThat(shell(options + " ottla check 2>&1")).isEqualTo(address + " is ready\n");
+    }
+
+    @Test
+    void bashCompletesAfterAPathWithAnEscapedBlank() throws IOException {
+        String script = """
+                eval "$(ottla completion bash)"
+                COMP_LINE='ottla read --profile prod --command-config my\\ login ord'
+                COMP_POINT=${#COMP_LINE}
+                _ottla ottla ord
+                echo "${COMPREPLY[*]}"
+                """;
+
+        assertThat(run(null, "bash", "-c", script).text()).isEqualTo("orders\n");
+    }
+
+    @Test
     void shortFormsLogInByTheProfileAndAreCompleted() throws IOException {
         assertThat(shell("ottla topics create short -p 2")).contains("with 2 partitions");
         assertThat(shell("ottla __complete '' topics delete").lines()).contains("short");
