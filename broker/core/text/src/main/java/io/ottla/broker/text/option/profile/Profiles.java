@@ -1,6 +1,7 @@
 package io.ottla.broker.text.option.profile;
 
 import io.ottla.broker.text.FileText;
+import io.ottla.broker.text.NotTextException;
 import io.ottla.broker.text.option.WrongUseException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -42,6 +43,8 @@ public record Profiles(Path path, Map<String, String> variables) {
             return ProfileFile.parse(Files.exists(path) ? FileText.read(path) : "");
         } catch (AccessDeniedException _) {
             throw new WrongUseException("cannot read " + path + ": permission denied");
+        } catch (NotTextException refused) {
+            throw new WrongUseException("cannot read " + path + ": " + refused.getReason());
         } catch (IOException unreadable) {
             throw new WrongUseException("cannot read " + path + ": " + unreadable.getMessage());
         } catch (WrongUseException wrongLine) {

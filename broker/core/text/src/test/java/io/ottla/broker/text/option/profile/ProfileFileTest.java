@@ -1,5 +1,6 @@
 package io.ottla.broker.text.option.profile;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +45,13 @@ class ProfileFileTest {
 
     private Profiles save(byte[] bytes) throws Exception {
         return new Profiles(Files.write(folder.resolve("profiles"), bytes), Map.of());
+    }
+
+    @Test
+    void aWrongEncodingNamesTheFileOnce() throws Exception {
+        Profiles profiles = save("# Müller".getBytes(ISO_8859_1));
+
+        assertThatThrownBy(profiles::read).hasMessageStartingWith("cannot read " + profiles.path() + ": line 1 is not");
     }
 
     @ParameterizedTest
