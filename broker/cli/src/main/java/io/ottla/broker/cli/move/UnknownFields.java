@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -16,6 +17,10 @@ import java.util.stream.Stream;
  * version of the record, and a reader then skips it without an error.
  */
 final class UnknownFields {
+    /** The fields that Ottla adds to the records of partitions and controllers. */
+    private static final Set<Integer> OTTLAS_OWN =
+            Set.copyOf(List.of(PrivateTags.ABSENT_LOGS, PrivateTags.HAND_OVER, PrivateTags.CONTROLLER_RACK));
+
     private final Map<Class<?>, List<Method>> accessors = new HashMap<>();
     private final SortedSet<String> found = new TreeSet<>();
 
@@ -40,7 +45,7 @@ final class UnknownFields {
             list.forEach(element -> search(element, owner));
         } else if (value != null && isStructure(value.getClass())) {
             searchIn(value);
-        } else if (value instanceof RawTaggedField field && field.tag() != PrivateTags.ABSENT_LOGS) {
+        } else if (value instanceof RawTaggedField field && !OTTLAS_OWN.contains(field.tag())) {
             found.add("the unknown field " + field.tag() + " of "
                     + owner.getClass().getSimpleName());
         }

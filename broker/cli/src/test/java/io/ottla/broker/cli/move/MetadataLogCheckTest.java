@@ -10,12 +10,14 @@ import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.record.MetadataBatches;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.storage.disk.FileDisk;
+import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.ClientQuotaRecord;
 import io.ottla.wire.record.metadata.ConfigRecord;
+import io.ottla.wire.record.metadata.PartitionRecord;
 import io.ottla.wire.record.metadata.TopicRecord;
 import io.ottla.wire.record.metadata.UserScramCredentialRecord;
 import java.io.IOException;
@@ -90,6 +92,15 @@ class MetadataLogCheckTest {
                         setting(group, "share.auto.offset.reset", "earliest"),
                         setting(group, "newer.key", "1"),
                         setting(group, "newer.key", null)));
+
+        assertThat(obstacles()).isEmpty();
+    }
+
+    @Test
+    void theMarkOfAHandOverPasses() throws IOException {
+        var mark = new RawTaggedField(PrivateTags.HAND_OVER, new byte[] {1});
+        var partition = new PartitionRecord().topicId(ID).partitionId(0).unknownTaggedFields(List.of(mark));
+        store(SEGMENT, batch(topic(), partition));
 
         assertThat(obstacles()).isEmpty();
     }
