@@ -66,12 +66,14 @@ class MovedInstallationTest {
                 .contains(".ScramSaslClient ", ".SSLEngineImpl ", ".ConfigCommand ");
     }
 
+    /** Java checks the jars only up to the last one from which the archive has a class. */
     @Test
     void javaTellsWhyItRefusesAnArchive() {
-        var result = shell.succeeds("jar=$(echo moved/tools/re2j-*); cp --remove-destination \"$(readlink $jar)\" $jar;"
-                + " touch -t 202001010000 $jar; sh moved/bin/ottla kafka-topics --version");
+        var result = shell.succeeds(
+                "jar=$(echo moved/tools/jopt-simple-*); cp --remove-destination \"$(readlink $jar)\" $jar;"
+                        + " touch -t 202001010000 $jar; sh moved/bin/ottla kafka-topics --version");
 
-        assertThat(result.errors()).contains("re2j");
+        assertThat(result.errors()).contains("jopt-simple");
         assertThat(result.lines()).hasSize(1);
     }
 
