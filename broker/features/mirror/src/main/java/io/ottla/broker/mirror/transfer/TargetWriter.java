@@ -43,6 +43,8 @@ public final class TargetWriter {
     /** The defaults for topics of each broker. Null until a topic needs them. */
     private List<Map<String, String>> defaultsHere;
 
+    private final Map<Integer, String> minInSyncByReplicas = new HashMap<>();
+
     /** The replicas that a new topic gets here. 0 until the controller has told them. */
     private int defaultReplicas;
 
@@ -82,9 +84,9 @@ public final class TargetWriter {
     /** Finds the form in which the cluster takes a topic, and changes nothing. Empty if the topic exists. */
     public Optional<Plan> plan(CarriedTopic topic) throws IOException {
         List<Adjustment> adjustments = new ArrayList<>();
-        Map<String, String> settings = settingsOf(topic, adjustments);
-        boolean needsTiering = topic.required().keySet().stream().anyMatch(TargetWriter::isOfTiering);
         int replicas = Math.max(topic.replicas(), defaultReplicas(topic));
+        Map<String, String> settings = settingsOf(topic, replicas, adjustments);
+        boolean needsTiering = topic.required().keySet().stream().anyMatch(TargetWriter::isOfTiering);
         while (true) {
             var asked = new Topics.NewTopic(topic.name(), topic.partitions(), replicas, settings);
             Reply<CreatableTopicResult> reply = send(asked, topic.origin(), true);
@@ -133,7 +135,8 @@ public final class TargetWriter {
         return TopicKeyTable.TIERING.has(key) || TopicKeyTable.LOCAL_RETENTION.has(key);
     }
 
-    private Map<String, String> settingsOf(CarriedTopic topic, List<Adjustment> adjustments) throws IOException {
+    private Map<String, String> settingsOf(CarriedTopic topic, int replicas, List<Adjustment> adjustments)
+            throws IOException {
         Map<String, String> settings = new TreeMap<>(topic.settings().own());
         settings.putAll(topic.required());
         for (var left : List.of(topic.settings().dropped(), topic.settings().local())) {
@@ -142,7 +145,8 @@ public final class TargetWriter {
         for (String key : topic.settings().defaults().keySet()) {
             String former = topic.settings().defaults().get(key);
             if (!settings.containsKey(key)
-                    && defaultsHere(topic).stream().anyMatch(here -> TopicKeyTable.needs(key, former, here.get(key)))) {
+                    && defaultsHere(topic).stream().anyMatch(here -> TopicKeyTable.needs(key, former, here.get(key)))
+                    && !(key.equals(MIN_IN_SYNC) && isRaisedTo(former, topic, replicas))) {
                 settings.put(key, former);
                 adjustments.add(new Adjustment.DefaultKept(key, former));
             }
@@ -150,15 +154,38 @@ public final class TargetWriter {
         return settings;
     }
 
+    /** True if the cluster raises the brokers' minimum of in-sync replicas that far, as it does for three replicas. */
+    private boolean isRaisedTo(String minimum, CarriedTopic topic, int replicas) throws IOException {
+        String raised = defaultMinInSync(topic, replicas);
+        return raised != null
+                && !raised.equals(defaultMinInSync(topic, 1))
+                && !TopicKeyTable.needs(MIN_IN_SYNC, minimum, raised);
+    }
+
+    /** Null if the controller refuses so many replicas, or hides the settings of new topics. */
+    private String defaultMinInSync(CarriedTopic topic, int replicas) throws IOException {
+        if (!minInSyncByReplicas.containsKey(replicas)) {
+            minInSyncByReplicas.put(
+                    replicas, controllersDefaults(topic, replicas).get(MIN_IN_SYNC));
+        }
+        return minInSyncByReplicas.get(replicas);
+    }
+
+    /** The settings that the controller gives to a new topic with so many replicas. */
+    private Map<String, String> controllersDefaults(CarriedTopic topic, int replicas) throws IOException {
+        var bare = send(new Topics.NewTopic(topic.name(), 1, replicas, Map.of()), topic.origin(), true)
+                .value();
+        Map<String, String> defaults = new HashMap<>();
+        Stream.ofNullable(bare.configs())
+                .flatMap(List::stream)
+                .forEach(each -> defaults.put(each.name(), each.value()));
+        return defaults;
+    }
+
     /** Each broker has its own file. If the user may read none, the controller's values count, or else all differ. */
     private List<Map<String, String>> defaultsHere(CarriedTopic topic) throws IOException {
         if (defaultsHere == null) {
-            var bare = send(new Topics.NewTopic(topic.name(), 1, 1, Map.of()), topic.origin(), true)
-                    .value();
-            Map<String, String> ofController = new HashMap<>();
-            Stream.ofNullable(bare.configs())
-                    .flatMap(List::stream)
-                    .forEach(each -> ofController.put(each.name(), each.value()));
+            Map<String, String> ofController = controllersDefaults(topic, 1);
             List<Map<String, String>> all = new ArrayList<>();
             for (var broker : Topics.none(brokers).brokers()) {
                 Configs.describe(brokers, List.of(ConfigResource.broker(broker.nodeId())), null).stream()
