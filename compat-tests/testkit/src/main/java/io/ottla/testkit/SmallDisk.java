@@ -175,7 +175,27 @@ public final class SmallDisk implements AutoCloseable {
             // Where the image's file system refuses this, the disk only takes more memory.
             run("losetup", "--direct-io=on", "/dev/" + device());
         }
+        if (isMounted && isThin) {
+            limitRequestsToKib(4);
+        }
         return isMounted;
+    }
+
+    /**
+     * A loop device of recent Linux takes a write for complete if the store had room for its first page. A request of one
+     * page cannot be cut short, so the device then reports each failure, as a thin volume does.
+     *
+     * @param kib 0 for the device's own limit
+     */
+    private void limitRequestsToKib(int kib) throws IOException {
+        run("sh", "-c", "echo \"$0\" > \"/sys/block/$1/queue/max_sectors_kb\"", Integer.toString(kib), device());
+    }
+
+    /** The limit would outlast the mount, and slow down the next user of the loop device. */
+    private void liftLimit() throws IOException {
+        if (isThin && run("mountpoint", "-q", folder.toString())) {
+            limitRequestsToKib(0);
+        }
     }
 
     /** The folder on which the file system is mounted. */
@@ -297,6 +317,7 @@ public final class SmallDisk implements AutoCloseable {
 
     /** Mounts the file system again, as after a repair. */
     public void mountAgain() throws IOException {
+        liftLimit();
         if (!run("umount", folder.toString()) || !mount()) {
             throw new IOException("cannot mount " + image + " again");
         }
@@ -319,6 +340,7 @@ public final class SmallDisk implements AutoCloseable {
         try {
             // The JVM may end while the disk hangs. After a lazy unmount, nothing could thaw it.
             run("fsfreeze", "--unfreeze", folder.toString());
+            liftLimit();
             if (!run("umount", folder.toString()) && !run("umount", "--lazy", folder.toString())) {
                 throw new IllegalStateException("still mounted: " + folder);
             }

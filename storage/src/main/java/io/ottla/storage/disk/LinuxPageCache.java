@@ -84,6 +84,14 @@ final class LinuxPageCache implements PageCache {
     }
 
     @Override
+    public void evict(Path file, long from, long to) {
+        // For Linux, a length of 0 means the rest of the file.
+        if (from < to) {
+            PageAdvice.evict(file, from, to - from);
+        }
+    }
+
+    @Override
     public void loadNames(Path folder) {
         try (Stream<Path> names = Files.list(folder)) {
             names.limit(NAMES_MAX).forEach(name -> {});

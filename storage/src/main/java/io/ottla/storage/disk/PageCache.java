@@ -4,7 +4,7 @@ import java.nio.file.Path;
 
 /**
  * The kernel's cache of files. <em>History</em> is what a replay, a rebuild, a compaction or a scrub reads or writes.
- * No call fails, and none changes what a file holds. Any thread may call it. Ranges exclude their ends.
+ * No call fails, and none changes what the disk holds. Any thread may call it. Ranges exclude their ends.
  */
 public interface PageCache {
     /** A cache that tells nothing and takes no advice. */
@@ -35,6 +35,9 @@ public interface PageCache {
 
     /** Reads a folder's entries into the cache, so that its files can be created and renamed. May wait for the disk. */
     default void loadNames(Path folder) {}
+
+    /** Evicts the clean pages that lie wholly in this range. May wait for the disk. */
+    default void evict(Path file, long from, long to) {}
 
     /** Notes pages that are evicted once history has more than its share of the memory. May wait for the disk. */
     default void readHistory(Path file, long from, long to) {}

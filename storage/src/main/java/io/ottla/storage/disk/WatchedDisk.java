@@ -170,6 +170,11 @@ public final class WatchedDisk implements Disk {
         }
 
         @Override
+        public void evict(Path file, long from, long to) {
+            disk.pages().evict(file, from, to);
+        }
+
+        @Override
         public void loadNames(Path folder) {
             disk.pages().loadNames(folder);
         }

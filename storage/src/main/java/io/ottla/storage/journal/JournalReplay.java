@@ -55,6 +55,9 @@ public final class JournalReplay {
     /** The journal's files that have a bad sector. */
     private final List<Path> unreadable = new ArrayList<>();
 
+    /** The lowest position that was written in each segment. */
+    private final Map<Path, Integer> writtenFrom = new LinkedHashMap<>();
+
     private final Set<Path> forced = new HashSet<>();
     private final List<FailedSyncException> failedSyncs = new ArrayList<>();
 
@@ -115,6 +118,11 @@ public final class JournalReplay {
             }
             if (!failedSyncs.isEmpty()) {
                 throw failedSyncs.getFirst();
+            }
+            if (FailedSyncMark.isSet(disk, folder.logDir())) {
+                for (Path segment : writtenFrom.keySet()) {
+                    workIn(segment.getParent(), () -> Fsync.throughNewPages(disk, segment, writtenFrom.get(segment)));
+                }
             }
             for (JournalMark mark : isWhole ? all : List.<JournalMark>of()) {
                 workIn(mark.folder(), () -> disk.delete(mark.path()));
@@ -298,6 +306,7 @@ public final class JournalReplay {
                 checkEqual(segment, position, content);
             }
             segment.write(position, content);
+            writtenFrom.merge(path, position, Math::min);
         } catch (NoSuchFileException deleted) {
             // Retention has deleted the segment, or the log's recovery will miss it.
         }

@@ -57,7 +57,7 @@ public record DroppedPages(long fromOffset, boolean hasSyncFailed) {
                 boolean isWritten = name.endsWith(".snapshot")
                         || name.equals(SegmentFileName.LIST)
                         || name.equals(PartitionMetadataFile.NAME);
-                Fsync.inherited(disk, path, isWritten ? 0 : Long.MAX_VALUE);
+                Fsync.inherited(disk, path, isWritten ? 0 : Long.MAX_VALUE, isWritten);
             }
         }
     }
@@ -70,7 +70,7 @@ public record DroppedPages(long fromOffset, boolean hasSyncFailed) {
         int first = Math.max(0, segments.floor(fromOffset));
         for (LogSegment segment : segments.all().subList(first, segments.count())) {
             Path file = request.folder().resolve(SegmentFileName.of(segment.baseOffset(), SegmentFileName.Kind.LOG));
-            Fsync.inherited(disk, file, positionIn(segment));
+            Fsync.inherited(disk, file, positionIn(segment), hasSyncFailed);
         }
     }
 
