@@ -66,14 +66,12 @@ class MovedInstallationTest {
                 .contains(".ScramSaslClient ", ".SSLEngineImpl ", ".ConfigCommand ");
     }
 
-    /** Java checks the jars only up to the last one from which the archive has a class. */
     @Test
     void javaTellsWhyItRefusesAnArchive() {
-        var result = shell.succeeds(
-                "jar=$(echo moved/tools/jopt-simple-*); cp --remove-destination \"$(readlink $jar)\" $jar;"
-                        + " touch -t 202001010000 $jar; sh moved/bin/ottla kafka-topics --version");
+        var result = shell.succeeds("archive=$(echo moved/tools/start-java-*[0-9]); head -c 100000 $archive > part;"
+                + " mv part $archive; sh moved/bin/ottla kafka-topics --version");
 
-        assertThat(result.errors()).contains("jopt-simple");
+        assertThat(result.errors()).contains("truncated");
         assertThat(result.lines()).hasSize(1);
     }
 
