@@ -101,7 +101,9 @@ final class Fetch {
         this.terms = terms;
         this.reply = reply;
         this.startMs = home.turn().steadyMs();
-        this.deadlineMs = startMs + Math.max(0, terms.maxWaitMs());
+        // A client with a larger minimum has chosen to wait.
+        long waitMsMax = terms.minBytes() <= 1 ? context.waitMsMax(startMs) : Long.MAX_VALUE;
+        this.deadlineMs = startMs + Math.clamp(terms.maxWaitMs(), 0, waitMsMax);
     }
 
     void start() {

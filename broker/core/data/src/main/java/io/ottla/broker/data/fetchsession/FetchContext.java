@@ -36,6 +36,11 @@ public sealed interface FetchContext {
         return false;
     }
 
+    /** The longest time for which the fetch should wait for its first record, whatever the client allows. */
+    default long waitMsMax(long nowMs) {
+        return Long.MAX_VALUE;
+    }
+
     /** Returns this context with all partitions of the session. */
     default FetchContext withAll(Function<Uuid, String> topicNames) {
         return this;
@@ -118,6 +123,11 @@ public sealed interface FetchContext {
         @Override
         public boolean hasSleepers() {
             return partitions.size() < session.size();
+        }
+
+        @Override
+        public long waitMsMax(long nowMs) {
+            return session.waitMsMax(nowMs);
         }
 
         @Override

@@ -26,6 +26,9 @@ final class FetchSession {
     /** Some news comes without a change of the partition, such as a follower in the consumer's rack. */
     static final long CONSUMER_READS_ALL_MS = 10_000;
 
+    /** See {@link #waitMsMax}. */
+    static final long FIRST_WAIT_AFTER_DROP_MS = 5;
+
     private static final Comparator<Tracked> IN_ORDER = Comparator.comparingLong(tracked -> tracked.rank);
 
     /** A session without partitions, with its places in the cache. */
@@ -50,6 +53,9 @@ final class FetchSession {
     private long nextRank;
     /** From this time on, a request reads all partitions. */
     private long readAllMs;
+
+    /** The last time at which a consumer has dropped a partition whose records it held. Null if it never has. */
+    private Long droppedMs;
 
     private boolean isClosed;
 
@@ -135,7 +141,7 @@ final class FetchSession {
         nextEpoch = FetchSessionRequest.epochAfter(nextEpoch);
     }
 
-    void update(List<FetchPartition> changed, List<FetchTarget> forgotten) {
+    void update(List<FetchPartition> changed, List<FetchTarget> forgotten, long nowMs) {
         for (FetchPartition partition : changed) {
             Tracked tracked = track(partition.target());
             // A known name is kept. After a deletion, the client then gets UNKNOWN_TOPIC_OR_PARTITION, not
@@ -145,14 +151,15 @@ final class FetchSession {
                 tracked.highWatermark = -1;
             }
             tracked.asked = known == null ? partition : partition.named(known);
+            tracked.holdsRecords = false;
             wake(tracked);
         }
         if (!forgotten.isEmpty()) {
-            forget(forgotten);
+            forget(forgotten, nowMs);
         }
     }
 
-    private void forget(List<FetchTarget> forgotten) {
+    private void forget(List<FetchTarget> forgotten, long nowMs) {
         List<Tracked> gone = new ArrayList<>();
         for (FetchTarget target : forgotten) {
             Tracked tracked = partitions.remove(target);
@@ -160,9 +167,25 @@ final class FetchSession {
                 nameChars -= target.topicName().length();
                 tracked.isDue = false;
                 gone.add(tracked);
+                if (tracked.holdsRecords && !privileged) {
+                    droppedMs = nowMs;
+                }
             }
         }
         cancelAlarms(gone);
+    }
+
+    /**
+     * The longest useful wait for records. Java's consumer before 4.0 drops a partition from its session while it holds
+     * records of that partition. It cannot add the partition again until its fetch of the others returns, and those may
+     * be idle.
+     *
+     * <p>So a fetch waits only as long as the drop is ago: 5, 5, 10, 20 ms and so on. That at most doubles the consumer's
+     * time for the records that it holds. A partition that stays paused costs eight empty responses, with the default
+     * {@code fetch.max.wait.ms}.
+     */
+    long waitMsMax(long nowMs) {
+        return droppedMs == null ? Long.MAX_VALUE : Math.max(FIRST_WAIT_AFTER_DROP_MS, nowMs - droppedMs);
     }
 
     /** Ends the session. A fetch that is under way goes on without alarms. */
@@ -200,6 +223,7 @@ final class FetchSession {
         tracked.asked = asked.told(sent.highWatermark());
         tracked.highWatermark = sent.highWatermark();
         tracked.logStartOffset = sent.logStartOffset();
+        tracked.holdsRecords = sent.recordsSizeInBytes() > 0;
     }
 
     /** Finds or adds a partition. */
@@ -316,6 +340,7 @@ final class FetchSession {
         tracked.asked = tracked.asked.told(fetched.highWatermark());
         if (fetched.recordsSizeInBytes() > 0) {
             tracked.rank = nextRank++;
+            tracked.holdsRecords = true;
         }
         return news;
     }
@@ -328,6 +353,9 @@ final class FetchSession {
         private long rank;
         /** Null until the partition is read within the session. */
         private PartitionAlarm alarm;
+
+        /** True if the client has got records, and has not asked for the next ones yet. */
+        private boolean holdsRecords;
 
         private boolean isDue;
         /** True while the partition is in {@link FetchSession#due}. */

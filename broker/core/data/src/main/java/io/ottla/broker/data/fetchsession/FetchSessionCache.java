@@ -132,7 +132,7 @@ public final class FetchSessionCache {
         if (session.usesTopicIds() != request.usesTopicIds()) {
             return new FetchContext.Refused(ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR);
         }
-        session.update(request.partitions(), request.forgotten());
+        session.update(request.partitions(), request.forgotten(), nowMs);
         if (session.size() == 0) {
             remove(session);
             return new FetchContext.Sessionless(lastOfEach(request.partitions()));
