@@ -137,7 +137,7 @@
           </execution>
           <!-- Kafka ships no store for tiered storage. bench/tiering gives it the one of its own tests. -->
           <execution>
-            <id>folder-store</id>
+            <id>further-jars</id>
             <goals>
               <goal>copy</goal>
             </goals>
@@ -150,6 +150,13 @@
                   <version>${kafka.version}</version>
                   <classifier>test-fixtures</classifier>
                   <destFileName>kafka-folder-store.jar</destFileName>
+                </artifactItem>
+                <!-- For "bench/compare" with an older client. OpenMessaging's benchmark ships this version. -->
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>3.6.1</version>
+                  <destFileName>kafka-older-client.jar</destFileName>
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}</outputDirectory>

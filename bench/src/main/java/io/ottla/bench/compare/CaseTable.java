@@ -333,6 +333,7 @@ final class CaseTable {
                     "Three zones with TLS, batches of 16 KB, two groups",
                     rates("2 ms apart", BETWEEN_ZONES, Producers.FULL_BATCHES)),
             OpenMessagingCases.WHOLE_MACHINE,
+            OpenMessagingCases.SIXTEEN_PARTITIONS,
             OpenMessagingCases.SMALL_MEMORY,
             OpenMessagingCases.CLOUD_DISKS,
             OpenMessagingCases.FAILOVERS,

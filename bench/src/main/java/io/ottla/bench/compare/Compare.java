@@ -1,6 +1,7 @@
 package io.ottla.bench.compare;
 
 import io.ottla.compat.Installation;
+import io.ottla.compat.process.OttlaProcess;
 import io.ottla.compat.process.TargetKind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -95,6 +96,13 @@ public final class Compare implements Callable<Integer> {
     @Option(names = "--trial", description = "shortens the cases, to see that they work. The figures mean nothing")
     private boolean trial;
 
+    @Option(names = "--defaults", description = "Ottla's value of ottla.defaults: kafka (the default), or ottla")
+    private String defaults = "kafka";
+
+    /** The script has chosen the client's jar by this option. */
+    @Option(names = "--older-client", description = "uses Java's client 3.6.1, in the cases \"OpenMessaging\"")
+    private boolean hasOlderClient;
+
     @Option(names = "--rounds", description = "the largest number of rounds")
     private int rounds = Integer.MAX_VALUE;
 
@@ -117,6 +125,12 @@ public final class Compare implements Callable<Integer> {
                 !(manual && (quick || all || !caseNames.isEmpty())),
                 "--manual has its own cases; leave out --quick, --all and --case");
         require(cores.stream().allMatch(count -> count > 0), "--cores needs positive numbers");
+        require(List.of("kafka", "ottla").contains(defaults), "--defaults takes kafka or ottla");
+        require(
+                !hasOlderClient
+                        || (!caseNames.isEmpty() && caseNames.stream().allMatch(name -> name.contains("OpenMess"))),
+                "--older-client needs --case, with names that contain OpenMess");
+        System.setProperty(OttlaProcess.DEFAULTS_PROPERTY, defaults);
         List<Family> families = manual ? CaseTable.MANUAL : Selection.of(CaseTable.FAMILIES, quick, caseNames);
         if (list) {
             print(quick || manual || !caseNames.isEmpty() ? families : CaseTable.FAMILIES);
@@ -134,7 +148,8 @@ public final class Compare implements Callable<Integer> {
                 .toList();
         String name = ZonedDateTime.now(ZoneId.systemDefault())
                         .format(DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmm", Locale.ROOT))
-                + (trial ? "-trial" : quick ? "-quick" : "");
+                + (trial ? "-trial" : quick ? "-quick" : "")
+                + (hasOlderClient ? "-older-client" : "");
         Path target = Installation.root().resolve("bench/results").resolve(name);
         new Comparison(families, contestants(), scale.atMost(rounds).with(choices()), folder, target, System.out).run();
         return 0;

@@ -3,6 +3,7 @@ package io.ottla.bench.compare;
 import io.ottla.bench.limit.Limits;
 import io.ottla.bench.proc.CpuTime;
 import io.ottla.bench.proc.FullMemory;
+import io.ottla.compat.process.OttlaProcess;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -183,6 +184,7 @@ final class Comparison {
 
     private String heading() throws IOException {
         return "Started " + startedAt + ", took " + elapsed() + ". " + Machine.describe() + "."
+                + " Ottla has ottla.defaults=" + System.getProperty(OttlaProcess.DEFAULTS_PROPERTY) + "."
                 + scale.choices()
                         .warmUp()
                         .map(time -> " Warm-up: " + time.toMillis() / 1e3 + " s.")

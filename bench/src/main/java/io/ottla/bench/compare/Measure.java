@@ -21,6 +21,7 @@ enum Measure {
     P50_MS("latency p50, ms", false),
     P99_MS("latency p99, ms", false),
     P999_MS("latency p99.9, ms", false),
+    P99_SPREAD("highest p99 of 10 s, ratio to the median", false),
     USUAL_WORST_MS("worst latency of 10 s, median, ms", false),
     WORST_MS("worst latency, ms", false),
     END_TO_END_P99_MS("latency to the consumer p99, ms", false),

@@ -16,30 +16,55 @@ final class OpenMessagingCases {
     private static final Load DISK_FILLING = Load.of(85_000, 1_024);
 
     private static final Load BUSY = Load.of(60_000, 1_024);
+    private static final Load DENSE = Load.of(200_000, 100);
+
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     /** At the fixed rate, each log rolls about every 160 s. So retention is at work after four minutes. */
-    private static final Setup USUAL = new Setup(Hardware.Kind.WHOLE_MACHINE, FIXED, Duration.ofMinutes(4));
+    private static final Setup USUAL = new Setup(Hardware.Kind.WHOLE_MACHINE, 100, FIXED, Duration.ofMinutes(4));
 
-    private static final Setup IN_2_GB = new Setup(Hardware.Kind.SMALL_MEMORY, LARGE, MINUTE);
-    private static final Setup ON_SLOW_DISKS = new Setup(Hardware.Kind.CLOUD_DISK, DISK_FILLING, MINUTE);
-    private static final Setup FOR_FAILOVERS = new Setup(Hardware.Kind.WHOLE_MACHINE, BUSY, MINUTE);
+    private static final Setup IN_2_GB = new Setup(Hardware.Kind.SMALL_MEMORY, 100, LARGE, MINUTE);
+    private static final Setup ON_SLOW_DISKS = new Setup(Hardware.Kind.CLOUD_DISK, 100, DISK_FILLING, MINUTE);
+    private static final Setup FEW_PARTITIONS = new Setup(Hardware.Kind.WHOLE_MACHINE, 16, DENSE, MINUTE);
+    private static final Setup FOR_FAILOVERS = new Setup(Hardware.Kind.WHOLE_MACHINE, 100, BUSY, MINUTE);
 
     private static final Case FIXED_RATE = new Case(
             "OpenMessaging, 10,000 records/s",
             Case.When.BY_NAME,
-            OpenMessagingCluster.step(USUAL, FIXED, Duration.ofMinutes(5)),
+            OpenMessagingCluster.step(USUAL, FIXED, MINUTE),
             List.of(
-                    Row.of(Measure.P50_MS),
-                    Row.of(Measure.P99_MS, 1 / 5.0),
+                    Row.of(Measure.P50_MS, 1 / 2.0),
+                    Row.of(Measure.P99_MS, 1 / 3.0),
                     Row.of(Measure.P999_MS),
                     Row.of(Measure.USUAL_WORST_MS),
                     Row.of(Measure.WORST_MS),
                     Row.of(Measure.END_TO_END_P99_MS),
                     Row.of(Measure.RECORDS_PER_S),
-                    Row.of(Measure.CPU_US_PER_RECORD, 1 / 4.0),
+                    Row.of(Measure.CPU_US_PER_RECORD, 1 / 2.0),
                     Row.of(Measure.COMPILERS_PERCENT),
                     Row.of(Measure.IDLE_PERCENT)));
+
+    private static final Case DELETION = new Case(
+            "OpenMessaging, a deleted topic",
+            Case.When.BY_NAME,
+            OpenMessagingCluster.withDeletion(USUAL, FIXED, Duration.ofMinutes(5)),
+            List.of(Row.of(Measure.P99_MS), Row.of(Measure.P99_SPREAD), Row.of(Measure.WORST_MS)));
+
+    private static final Case FLUSHING_KAFKA = new Case(
+            "OpenMessaging, beside a Kafka that flushes",
+            Case.When.BY_NAME,
+            OpenMessagingCluster.besideFlushingKafka(USUAL, LARGE, MINUTE),
+            List.of(Row.of(Measure.RECORDS_PER_S, 2), Row.of(Measure.CPU_US_PER_RECORD)));
+
+    private static final Case DENSE_RATE = new Case(
+            "OpenMessaging, 200,000 records/s",
+            Case.When.BY_NAME,
+            OpenMessagingCluster.step(FEW_PARTITIONS, DENSE, MINUTE),
+            List.of(
+                    Row.of(Measure.P99_MS),
+                    Row.of(Measure.END_TO_END_P99_MS),
+                    Row.of(Measure.RECORDS_PER_S),
+                    Row.of(Measure.CPU_US_PER_RECORD)));
 
     private static final Case SLOW_DISKS = new Case(
             "OpenMessaging, slow disks",
@@ -67,8 +92,12 @@ final class OpenMessagingCases {
     static final Family WHOLE_MACHINE = family(
             "Three nodes without TLS, Java clients as in OpenMessaging's benchmark",
             FIXED_RATE,
+            DELETION,
             unlimited("OpenMessaging, unlimited, 100 bytes", USUAL, SMALL, 2, 0.35),
-            unlimited("OpenMessaging, unlimited, 1 KB", USUAL, LARGE, 2, 0.4));
+            unlimited("OpenMessaging, unlimited, 1 KB", USUAL, LARGE, 1.3, 0.55),
+            FLUSHING_KAFKA);
+
+    static final Family SIXTEEN_PARTITIONS = family("Three nodes with 16 partitions, and the same clients", DENSE_RATE);
 
     static final Family SMALL_MEMORY = family(
             "Three nodes with 2 GB each, and the same clients",

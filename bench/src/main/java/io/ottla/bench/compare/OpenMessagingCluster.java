@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -42,14 +43,17 @@ final class OpenMessagingCluster implements Closeable {
     /** The compilers work in bursts, so their share is taken over several periods. */
     private static final int WARM_PERIODS = 3;
 
+    /** The topic that is deleted holds 500 MB. */
+    private static final int DELETED_RECORDS = 500_000;
+
     /** In a failover, the consumer is so far behind. */
     private static final Duration LAG = Duration.ofSeconds(10);
 
     private static final Duration LOOK_EVERY = Duration.ofMillis(20);
     private static final Duration FAILOVER_MAX = Duration.ofMinutes(3);
 
-    /** The nodes' hardware, and the load that warms them up for at least {@code warmUpMin}. */
-    record Setup(Hardware.Kind hardware, Load warmUp, Duration warmUpMin) {}
+    /** The nodes' hardware, the topic's partitions, and the load that warms them up for at least {@code warmUpMin}. */
+    record Setup(Hardware.Kind hardware, int partitions, Load warmUp, Duration warmUpMin) {}
 
     private final Turn turn;
     private final Setup setup;
@@ -64,7 +68,7 @@ final class OpenMessagingCluster implements Closeable {
         hardware = new Hardware(setup.hardware());
         period = turn.scale().of(PERIOD);
         cluster = Cluster.unformatted(turn.contestant(), parent, NODE);
-        clients = new OpenMessagingClients(cluster.processes().connection());
+        clients = new OpenMessagingClients(cluster.processes().connection(), setup.partitions());
     }
 
     /** The cluster that the cases of the turn's family share. */
@@ -76,7 +80,32 @@ final class OpenMessagingCluster implements Closeable {
     }
 
     static Step step(Setup setup, Load load, Duration measured) {
-        return turn -> of(turn, setup).measure(load, turn.scale().measuredOr(measured));
+        return turn -> of(turn, setup).measure(load, measured, () -> {});
+    }
+
+    /** Like {@link #step}, while Kafka's replicas flush each write. Ottla keeps its settings. */
+    static Step besideFlushingKafka(Setup setup, Load load, Duration measured) {
+        return turn -> {
+            OpenMessagingCluster nodes = of(turn, setup);
+            if (turn.role() != Role.REFERENCE) {
+                return nodes.measure(load, measured, () -> {});
+            }
+            nodes.clients.configureTopic("flush.messages", "1");
+            try {
+                return nodes.measure(load, measured, () -> {});
+            } finally {
+                nodes.clients.configureTopic("flush.messages", Long.toString(Long.MAX_VALUE));
+            }
+        };
+    }
+
+    /** Like {@link #step}. Another topic is deleted when a third of the time has passed. */
+    static Step withDeletion(Setup setup, Load load, Duration measured) {
+        return turn -> {
+            OpenMessagingCluster nodes = of(turn, setup);
+            nodes.clients.fillSideTopic(DELETED_RECORDS / turn.scale().divisor());
+            return nodes.measure(load, measured, nodes.clients::deleteSideTopic);
+        };
     }
 
     private void start() throws IOException, InterruptedException {
@@ -116,11 +145,13 @@ final class OpenMessagingCluster implements Closeable {
         return 100 * compilers / (compilers + usage.get(Measure.CPU_CORES));
     }
 
-    private Map<Measure, Double> measure(Load load, Duration measured) throws IOException, InterruptedException {
+    private Map<Measure, Double> measure(Load load, Duration inFullRun, Runnable meanwhile)
+            throws IOException, InterruptedException {
+        Duration measured = turn.scale().measuredOr(inFullRun);
         clients.send(load);
         try {
             Thread.sleep(period);
-            Map<Measure, Double> values = watch(load, Math.ceilDiv(measured.toMillis(), period.toMillis()));
+            Map<Measure, Double> values = watch(load, Math.ceilDiv(measured.toMillis(), period.toMillis()), meanwhile);
             String name =
                     "OpenMessaging " + setup.hardware() + " " + load.recordsPerSecond() + " " + load.recordBytes();
             Profile.take(turn, name, cluster.pids(), period, Thread::sleep);
@@ -130,7 +161,8 @@ final class OpenMessagingCluster implements Closeable {
         }
     }
 
-    private Map<Measure, Double> watch(Load load, long periods) throws IOException, InterruptedException {
+    private Map<Measure, Double> watch(Load load, long periods, Runnable meanwhile)
+            throws IOException, InterruptedException {
         OptionalLong writesFrom = hardware.writeRequests();
         Usage from = Usage.of(cluster.pids());
         CpuTime machineFrom = CpuTime.now();
@@ -138,11 +170,16 @@ final class OpenMessagingCluster implements Closeable {
         clients.takeEndToEndNanos();
         Histogram all = new Histogram(3);
         List<Double> worstMs = new ArrayList<>();
+        List<Double> p99Ms = new ArrayList<>();
         for (long i = 0; i < periods; i++) {
+            if (i == periods / 3) {
+                meanwhile.run();
+            }
             Thread.sleep(period);
             Histogram latest = clients.takePublishNanos();
             all.add(latest);
             worstMs.add(ms(latest, 100));
+            p99Ms.add(ms(latest, 99));
             System.out.printf(
                     Locale.ROOT,
                     "    %,d records: p50 %.1f, p99 %.1f, worst %.1f ms%n",
@@ -164,6 +201,7 @@ final class OpenMessagingCluster implements Closeable {
         values.put(Measure.P999_MS, ms(all, 99.9));
         values.put(Measure.WORST_MS, ms(all, 100));
         values.put(Measure.USUAL_WORST_MS, Results.median(worstMs));
+        values.put(Measure.P99_SPREAD, Collections.max(p99Ms) / Results.median(p99Ms));
         values.put(Measure.END_TO_END_P99_MS, endToEndMs);
         if (writesFrom.isPresent()) {
             long requests = hardware.writeRequests().orElseThrow() - writesFrom.getAsLong();

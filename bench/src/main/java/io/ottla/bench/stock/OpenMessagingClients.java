@@ -13,8 +13,10 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -25,7 +27,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  */
 public final class OpenMessagingClients implements AutoCloseable {
     private static final String TOPIC = "messages";
-    private static final int PARTITIONS = 100;
+    private static final String SIDE_TOPIC = "doomed";
     private static final int NODES = 3;
     private static final int VALUES = 1_000;
     private static final Duration POLL = Duration.ofMillis(100);
@@ -55,6 +57,7 @@ public final class OpenMessagingClients implements AutoCloseable {
             10 << 20);
 
     private final Map<String, Object> connection;
+    private final int partitions;
     private final KafkaProducer<byte[], byte[]> producer;
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final Recorder publishNanos = new Recorder(3);
@@ -84,8 +87,9 @@ public final class OpenMessagingClients implements AutoCloseable {
         }
     }
 
-    public OpenMessagingClients(Map<String, Object> connection) {
+    public OpenMessagingClients(Map<String, Object> connection, int partitions) {
         this.connection = connection;
+        this.partitions = partitions;
         producer = new KafkaProducer<>(with(PRODUCER), new ByteArraySerializer(), new ByteArraySerializer());
         consumer = new KafkaConsumer<>(with(CONSUMER), new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
@@ -99,7 +103,7 @@ public final class OpenMessagingClients implements AutoCloseable {
     /** Creates the topic, and returns when the consumer has its partitions. */
     public void start(Map<String, String> topicSettings) {
         try (SpreadTopics topics = new SpreadTopics(connection, NODES)) {
-            topics.create(TOPIC, PARTITIONS, topicSettings);
+            topics.create(TOPIC, partitions, topicSettings);
         }
         consumer.subscribe(List.of(TOPIC));
         polls = new Repeated(this::poll);
@@ -123,10 +127,45 @@ public final class OpenMessagingClients implements AutoCloseable {
         long nowNanos = System.nanoTime();
         polled.forEach(record -> endToEndNanos.recordValue(nowNanos - PacedProducers.dueNanos(record.value())));
         if (!polled.isEmpty()) {
-            consumer.commitAsync(polled.nextOffsets(), null);
+            consumer.commitAsync(nextOffsetsOf(polled), null);
             read.addAndGet(polled.count());
         } else if (!isAssigned) {
-            isAssigned = consumer.assignment().size() == PARTITIONS;
+            isAssigned = consumer.assignment().size() == partitions;
+        }
+    }
+
+    /** Clients before 4.0 lack {@code nextOffsets}. */
+    private static Map<TopicPartition, OffsetAndMetadata> nextOffsetsOf(ConsumerRecords<?, ?> polled) {
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        for (TopicPartition partition : polled.partitions()) {
+            offsets.put(
+                    partition,
+                    new OffsetAndMetadata(polled.records(partition).getLast().offset() + 1));
+        }
+        return offsets;
+    }
+
+    public void configureTopic(String key, String value) {
+        try (SpreadTopics topics = new SpreadTopics(connection, NODES)) {
+            topics.configure(TOPIC, key, value);
+        }
+    }
+
+    /** Creates a second topic with as many partitions, and fills it with so many records of 1 KB. */
+    public void fillSideTopic(int records) {
+        try (SpreadTopics topics = new SpreadTopics(connection, NODES)) {
+            topics.create(SIDE_TOPIC, partitions);
+        }
+        byte[] value = new byte[1_024];
+        for (int i = 0; i < records; i++) {
+            var unused = producer.send(new ProducerRecord<>(SIDE_TOPIC, value));
+        }
+        producer.flush();
+    }
+
+    public void deleteSideTopic() {
+        try (SpreadTopics topics = new SpreadTopics(connection, NODES)) {
+            topics.delete(SIDE_TOPIC);
         }
     }
 

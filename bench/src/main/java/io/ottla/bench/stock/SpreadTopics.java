@@ -10,10 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 
 /** Makes topics with three replicas, placed alike on Kafka and Ottla. The nodes lead in turn, and each follows all others. */
 public final class SpreadTopics implements AutoCloseable {
@@ -67,6 +70,13 @@ public final class SpreadTopics implements AutoCloseable {
                 () -> future(admin.listOffsets(ends).all())
                         .handle((offsets, failure) -> failure == null)
                         .join());
+    }
+
+    void configure(String name, String key, String value) {
+        var change = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
+        future(admin.incrementalAlterConfigs(Map.of(topic, List.of(change))).all())
+                .join();
     }
 
     public void delete(String name) {

@@ -16,6 +16,7 @@ import java.util.Properties;
  */
 public final class OttlaProcess extends BrokerProcess {
     public static final String DEFAULTS_KEY = "ottla.defaults";
+    public static final String DEFAULTS_PROPERTY = "compat.defaults";
 
     private final Path home;
     private final List<String> javaOptions;
@@ -51,7 +52,7 @@ public final class OttlaProcess extends BrokerProcess {
                 "listeners",
                 "PLAINTEXT://" + settings().host() + ":" + settings().port());
         properties.putIfAbsent("log.dirs", settings().dataFolder().toString());
-        properties.putIfAbsent(DEFAULTS_KEY, System.getProperty("compat.defaults", "kafka"));
+        properties.putIfAbsent(DEFAULTS_KEY, System.getProperty(DEFAULTS_PROPERTY, "kafka"));
         propertiesFile = writeProperties(properties);
     }
 
