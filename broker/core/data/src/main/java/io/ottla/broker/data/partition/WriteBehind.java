@@ -15,7 +15,10 @@ import java.util.Queue;
  * Has the kernel write back what a shard's logs append. Dirty pages would otherwise pile up until the kernel blocks all
  * writers, or a roll's fsync takes the disk for seconds. Owned by the shard.
  *
- * <p>Fresh records go to a {@link SteadyWriteback}. What a replica copies while it is out of sync is history: each chunk
+ * <p>Fresh records go to a {@link SteadyWriteback}. If their topic waits for fsyncs, they go without delay. Otherwise the
+ * end of a journal's round, a roll or the kernel writes many megabytes at once, and each fsync on that disk waits behind them.
+ *
+ * <p>What a replica copies while it is out of sync is history: each chunk
  * is written back at once, and the copy is slowed if the disk lags behind.
  */
 final class WriteBehind implements LogEnvironment.Writebacks {
@@ -29,8 +32,10 @@ final class WriteBehind implements LogEnvironment.Writebacks {
     /** The folders at work on history. Each takes one thread at a time. */
     private final Map<Path, Backlog> backlogs = new HashMap<>();
 
-    private final Map<Path, SteadyWriteback> fresh = new HashMap<>();
+    private final Map<Lane, SteadyWriteback> fresh = new HashMap<>();
     private boolean isStopped;
+
+    private record Lane(Path dir, boolean waitsForFsyncs) {}
 
     private static final class Backlog {
         /** The first one runs. */
@@ -53,14 +58,21 @@ final class WriteBehind implements LogEnvironment.Writebacks {
         }
         Path dir = FolderPaces.dirOf(partition);
         if (partition.leadership().inSync()) {
-            fresh.computeIfAbsent(dir, this::newSteadyWriteback).add(range);
+            fresh.computeIfAbsent(new Lane(dir, waitsForFsyncs(partition.settings())), this::newSteadyWriteback)
+                    .add(range);
         } else if (PageCache.completesChunk(range.from(), range.to())) {
             addHistory(partition, dir, range);
         }
     }
 
-    private SteadyWriteback newSteadyWriteback(Path dir) {
-        return new SteadyWriteback(environment.dirtyBytesMax(), table.shard(), diskThreads.forHistory(dir));
+    /** A follower counts too, since its disk also serves the partitions that this broker leads. */
+    private static boolean waitsForFsyncs(TopicSettings topic) {
+        return topic.flushesForAcksAll() || topic.log().flushes().isAwaited();
+    }
+
+    private SteadyWriteback newSteadyWriteback(Lane lane) {
+        long dirtyBytesMax = lane.waitsForFsyncs() ? 0 : environment.dirtyBytesMax();
+        return new SteadyWriteback(dirtyBytesMax, table.shard(), diskThreads.forHistory(lane.dir()));
     }
 
     private long cachedBytes() {

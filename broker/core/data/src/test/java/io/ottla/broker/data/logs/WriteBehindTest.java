@@ -3,6 +3,7 @@ package io.ottla.broker.data.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.storage.disk.WrittenRange;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.io.Uuid;
@@ -10,6 +11,8 @@ import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests when the kernel is told to write records back. A shard has 64 MiB of page cache. */
 class WriteBehindTest {
@@ -17,8 +20,8 @@ class WriteBehindTest {
 
     private final SimulatedBroker broker = SimulatedBroker.start(16);
 
-    private Partition copy12Mib(List<Integer> isr) {
-        Uuid id = broker.createTopic("topic", 1);
+    private Partition replicaOf(List<Integer> isr, String... topicSettings) {
+        Uuid id = broker.createTopic("topic", 1, topicSettings);
         broker.apply(new PartitionChangeRecord()
                 .topicId(id)
                 .partitionId(0)
@@ -27,7 +30,11 @@ class WriteBehindTest {
                 .leader(isr.getFirst()));
         broker.publishWithoutSettling();
         broker.settle();
-        Partition partition = broker.partition("topic", 0);
+        return broker.partition("topic", 0);
+    }
+
+    private Partition copy12Mib(List<Integer> isr) {
+        Partition partition = replicaOf(isr);
         for (int offset = 0; offset < 12; offset++) {
             append(partition, offset, MIB);
         }
@@ -53,6 +60,16 @@ class WriteBehindTest {
         broker.settle();
         assertThat(broker.disk.pages().writebacks()).containsExactly(2L * MIB, 10L * MIB);
         assertThat(broker.disk.pages().writtenHistoryBytes()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ottla.acks.all.flush.enable, true, 1", "flush.messages, 1, 1", "ottla.acks.all.flush.enable, false, 0"
+    })
+    void aFollowerWritesEachStepBackOnlyIfItsTopicWaitsForFsyncs(String key, String value, int writebacks) {
+        append(replicaOf(List.of(2, 1), key, value), 0, WrittenRange.STEP_BYTES);
+        broker.settle();
+
+        assertThat(broker.disk.pages().writebacks()).hasSize(writebacks);
     }
 
     private void append(Partition partition, long offset, int bytes) {
