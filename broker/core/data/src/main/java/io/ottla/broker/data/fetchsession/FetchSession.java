@@ -180,9 +180,9 @@ final class FetchSession {
      * records of that partition. It cannot add the partition again until its fetch of the others returns, and those may
      * be idle.
      *
-     * <p>So a fetch waits only as long as the drop is ago: 5, 5, 10, 20 ms and so on. That at most doubles the consumer's
-     * time for the records that it holds. A partition that stays paused costs eight empty responses, with the default
-     * {@code fetch.max.wait.ms}.
+     * <p>So a fetch waits no longer than the time since the drop: 5, 5, 10, 20 ms and so on. Beyond the first 5 ms, that
+     * at most doubles the consumer's time for the records that it holds. A partition that stays paused costs eight empty
+     * responses, with the default {@code fetch.max.wait.ms}.
      */
     long waitMsMax(long nowMs) {
         return droppedMs == null ? Long.MAX_VALUE : Math.max(FIRST_WAIT_AFTER_DROP_MS, nowMs - droppedMs);

@@ -18,8 +18,8 @@ import java.util.Queue;
  * <p>Fresh records go to a {@link SteadyWriteback}. If their topic waits for fsyncs, they go without delay. Otherwise the
  * end of a journal's round, a roll or the kernel writes many megabytes at once, and each fsync on that disk waits behind them.
  *
- * <p>What a replica copies while it is out of sync is history: each chunk
- * is written back at once, and the copy is slowed if the disk lags behind.
+ * <p>What a replica copies while it is out of sync is history: each chunk is written back at once, and the copy is
+ * slowed if the disk lags behind.
  */
 final class WriteBehind implements LogEnvironment.Writebacks {
     /** The copies pause when an eighth of the page cache waits, which is before Linux blocks writers. */
@@ -32,10 +32,10 @@ final class WriteBehind implements LogEnvironment.Writebacks {
     /** The folders at work on history. Each takes one thread at a time. */
     private final Map<Path, Backlog> backlogs = new HashMap<>();
 
-    private final Map<Lane, SteadyWriteback> fresh = new HashMap<>();
+    private final Map<WritebackKey, SteadyWriteback> fresh = new HashMap<>();
     private boolean isStopped;
 
-    private record Lane(Path dir, boolean waitsForFsyncs) {}
+    private record WritebackKey(Path dir, boolean waitsForFsyncs) {}
 
     private static final class Backlog {
         /** The first one runs. */
@@ -58,7 +58,7 @@ final class WriteBehind implements LogEnvironment.Writebacks {
         }
         Path dir = FolderPaces.dirOf(partition);
         if (partition.leadership().inSync()) {
-            fresh.computeIfAbsent(new Lane(dir, waitsForFsyncs(partition.settings())), this::newSteadyWriteback)
+            fresh.computeIfAbsent(new WritebackKey(dir, waitsForFsyncs(partition.settings())), this::newSteadyWriteback)
                     .add(range);
         } else if (PageCache.completesChunk(range.from(), range.to())) {
             addHistory(partition, dir, range);
@@ -70,9 +70,9 @@ final class WriteBehind implements LogEnvironment.Writebacks {
         return topic.flushesForAcksAll() || topic.log().flushes().isAwaited();
     }
 
-    private SteadyWriteback newSteadyWriteback(Lane lane) {
-        long dirtyBytesMax = lane.waitsForFsyncs() ? 0 : environment.dirtyBytesMax();
-        return new SteadyWriteback(dirtyBytesMax, table.shard(), diskThreads.forHistory(lane.dir()));
+    private SteadyWriteback newSteadyWriteback(WritebackKey key) {
+        long dirtyBytesMax = key.waitsForFsyncs() ? 0 : environment.dirtyBytesMax();
+        return new SteadyWriteback(dirtyBytesMax, table.shard(), diskThreads.forHistory(key.dir()));
     }
 
     private long cachedBytes() {
