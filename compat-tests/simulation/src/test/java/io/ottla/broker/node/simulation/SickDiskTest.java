@@ -130,6 +130,22 @@ class SickDiskTest {
     }
 
     @Test
+    void aFormerLeaderReturnsOnceItsSyncsAreQuickAgain() {
+        found(NODE, ClusterPlan.Trait.SEVERAL_FOLDERS);
+        disks.delay(node(), Operation.FORCE, sickDir(), 2_000);
+        awaitHandover();
+        cluster.run(10_000);
+
+        disks.heal();
+        cluster.run(SickDisks.HANDOVER_MS);
+
+        for (int second = 0; second < 10; second++) {
+            assertThat(cluster.metadata().of(sick).isr().toList()).contains(NODE);
+            cluster.run(1_000);
+        }
+    }
+
+    @Test
     void byDefaultNoWriteWaitsForAFollowersSyncs() {
         found(1, ClusterPlan.Trait.SEVERAL_FOLDERS);
 

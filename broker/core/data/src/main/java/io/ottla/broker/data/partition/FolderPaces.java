@@ -190,6 +190,13 @@ public final class FolderPaces {
         forgetLater(turn);
     }
 
+    /** A former leader that follows needs no flush. Without one, nothing would show that its disk is quick again. */
+    void retrySyncs(Partition partition) {
+        if (!partition.leadership().leads() && holds(partition, DiskUse.SYNC, DiskPace::isVerySlow)) {
+            partition.log().flushes().await(partition.log().logEndOffset());
+        }
+    }
+
     /** Called when a log's end has moved. Followers flush at the same time as their leader, so they are timed from now. */
     void compareSyncs(Partition partition, ShardTurn turn) {
         if (holds(partition, DiskUse.SYNC, DiskPace::isVerySlow)

@@ -55,6 +55,7 @@ public final class PartitionWrites {
             paces.waits(partition, DiskUse.SYNC, turn);
             long endOffset = partition.log().logEndOffset();
             writeInBackground(partition);
+            paces.retrySyncs(partition);
             if (partition.log().logEndOffset() > endOffset) {
                 paces.compareSyncs(partition, turn);
             }
