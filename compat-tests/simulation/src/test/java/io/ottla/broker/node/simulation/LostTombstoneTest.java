@@ -51,6 +51,20 @@ class LostTombstoneTest {
                 .isEqualTo(partition.keys(3));
     }
 
+    @Test
+    void aLeaderThatDoubtsItsTombstonesLeavesTheRepairToAFollowerWithTheSameDamage() {
+        partition.fill(9);
+        KeyedWriter.COMPACTED.forEach(partition::configure);
+        partition.onLeader(log -> log.compactor().marks().raiseRemoved(Integer.MAX_VALUE));
+
+        ScriptedPartition.ALL.forEach(this::damageTheRest);
+        ScriptedPartition.ALL.forEach(partition::awaitDamage);
+        cluster.run(20_000);
+
+        assertThat(partition.state().leader()).isIn(OTHERS);
+        assertThat(partition.state().leaderEpoch()).isOne();
+    }
+
     private void compactWithoutTheFirstNode() {
         partition.append(partition.batch(KEY));
         partition.fill(2);

@@ -66,7 +66,20 @@ public record Fitness(long unappliedOffset, long lackedOffsets, Writes writes) {
         long inStore = lacksStore ? log.tier().localStartOffset() - log.logStartOffset() : 0;
         // A rebuild holds up readers at open transactions, however far it has come.
         long inRebuild = log.health().rebuild().isPresent() ? 1 : 0;
-        return new Fitness(unappliedOffsetOf(partition, lacked), inLog + inStore + inRebuild, writes);
+        long inDoubt = doubtsItsTombstones(partition, lacked) ? 1 : 0;
+        return new Fitness(unappliedOffsetOf(partition, lacked), inLog + inStore + inRebuild + inDoubt, writes);
+    }
+
+    /**
+     * True if the log may have removed tombstones that it has not applied, as after a restore of its directory. Its repair must
+     * then refuse values that a replica with the same damage can take.
+     */
+    private static boolean doubtsItsTombstones(Partition partition, List<OffsetRange> lacked) {
+        return CompactionNews.of(partition)
+                .map(CompactionNews::marks)
+                .filter(marks -> marks.removedOffset() > marks.cleanedOffset())
+                .filter(marks -> lacked.stream().anyMatch(range -> range.fromOffset() < marks.removedOffset()))
+                .isPresent();
     }
 
     private static long unappliedOffsetOf(Partition partition, List<OffsetRange> lacked) {
