@@ -315,6 +315,7 @@ final class CaseTable {
             SYNC,
             CONNECTIONS,
             STOCK,
+            family("One node, one Java producer with acks=all", 3, OneProducerStep.cases()),
             TLS,
             ACLS,
             ACCOUNTING,

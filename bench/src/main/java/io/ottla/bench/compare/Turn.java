@@ -1,5 +1,6 @@
 package io.ottla.bench.compare;
 
+import io.ottla.compat.accidents.SlowWrites;
 import io.ottla.bench.load.LoadOptions;
 import io.ottla.bench.load.LoadReport;
 import io.ottla.bench.load.LoadRun;
@@ -188,7 +189,16 @@ final class Turn implements AutoCloseable {
 
     /** A separate broker whose properties depend on its folder and ports. */
     Target fresh(Map<String, String> properties, UnaryOperator<TargetSettings> more) throws IOException {
-        Brokers.Started broker = Brokers.create(contestant, more.apply(Brokers.settings(parent, properties)));
+        return fresh(more.apply(Brokers.settings(parent, properties)));
+    }
+
+    /** A separate broker whose fsyncs {@link SlowWrites} can delay. */
+    Target freshForSlowSyncs() throws IOException, InterruptedException {
+        return fresh(SlowWrites.prepareSyncs(Brokers.settings(parent, Map.of())));
+    }
+
+    private Target fresh(TargetSettings settings) {
+        Brokers.Started broker = Brokers.create(contestant, settings);
         started.add(broker);
         return broker.target();
     }

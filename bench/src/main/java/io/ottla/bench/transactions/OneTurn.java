@@ -22,7 +22,6 @@ import org.HdrHistogram.Histogram;
  */
 final class OneTurn {
     private static final String TOPIC = "transactions";
-    private static final int PARTITIONS = 8;
     private static final List<Integer> RECORDS = List.of(1, 10, 100);
     private static final List<Integer> PRODUCERS = List.of(1, 8);
     private static final long WARM_UP_MS = 8_000;
@@ -46,7 +45,7 @@ final class OneTurn {
         try (Target target = kind.create(settings)) {
             target.start();
             try (BrokerClient client = new BrokerClient(new InetSocketAddress(settings.host(), settings.port()))) {
-                client.topic(TOPIC, PARTITIONS, Map.of());
+                client.topic(TOPIC, ProducerLoop.Pass.transactionOf(1).partitions(), Map.of());
             }
             for (int producers : PRODUCERS) {
                 for (int records : RECORDS) {
@@ -57,11 +56,10 @@ final class OneTurn {
     }
 
     private void measure(Target target, int producers, int records) throws IOException, InterruptedException {
-        List<TransactionLoop> loops = new ArrayList<>();
+        List<ProducerLoop> loops = new ArrayList<>();
         try {
             for (int i = 0; i < producers; i++) {
-                String id = "producer-" + producers + "-" + records + "-" + i;
-                loops.add(new TransactionLoop(target.bootstrap(), id, TOPIC, PARTITIONS, records));
+                loops.add(new ProducerLoop(target.bootstrap(), TOPIC, ProducerLoop.Pass.transactionOf(records)));
             }
             Thread.sleep(WARM_UP_MS);
             String name = producers
@@ -70,7 +68,7 @@ final class OneTurn {
                     + (records == 1 ? " record" : " records");
             note(name, Undisturbed.of(() -> sample(target, loops)));
         } finally {
-            for (TransactionLoop loop : loops) {
+            for (ProducerLoop loop : loops) {
                 loop.end();
             }
         }
@@ -79,8 +77,8 @@ final class OneTurn {
     /** The transactions of one measurement, and the broker's CPU time. */
     private record Sample(Histogram latencies, double seconds, double cpuMs) {}
 
-    private static Sample sample(Target target, List<TransactionLoop> loops) throws InterruptedException {
-        loops.forEach(TransactionLoop::takeLatencies);
+    private static Sample sample(Target target, List<ProducerLoop> loops) throws InterruptedException {
+        loops.forEach(ProducerLoop::takeLatencies);
         ProcessUsage before = ProcessUsage.of(target.pid());
         long beginNanos = System.nanoTime();
         Thread.sleep(MEASURED_MS);
