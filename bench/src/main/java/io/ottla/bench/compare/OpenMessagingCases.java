@@ -48,7 +48,8 @@ final class OpenMessagingCases {
             "OpenMessaging, a deleted topic",
             Case.When.BY_NAME,
             OpenMessagingCluster.withDeletion(USUAL, FIXED, Duration.ofMinutes(5)),
-            List.of(Row.of(Measure.P99_MS), Row.of(Measure.P99_SPREAD), Row.of(Measure.WORST_MS)));
+            List.of(Row.of(Measure.P99_MS), Row.of(Measure.P99_SPREAD), Row.of(Measure.WORST_MS)))
+            .without(Role.REFERENCE);
 
     private static final Case FLUSHING_KAFKA = new Case(
             "OpenMessaging, beside a Kafka that flushes",
