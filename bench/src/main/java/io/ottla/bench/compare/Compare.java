@@ -96,7 +96,7 @@ public final class Compare implements Callable<Integer> {
     @Option(names = "--trial", description = "shortens the cases, to see that they work. The figures mean nothing")
     private boolean trial;
 
-    @Option(names = "--defaults", description = "Ottla's value of ottla.defaults: kafka (the default), or ottla")
+    @Option(names = "--defaults", description = "ottla.defaults: kafka (the default), or ottla, which waits for fsyncs")
     private String defaults = "kafka";
 
     /** The script has chosen the client's jar by this option. */
