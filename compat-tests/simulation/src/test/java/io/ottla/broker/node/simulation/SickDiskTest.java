@@ -145,6 +145,24 @@ class SickDiskTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {2_000, 8_000})
+    void aFormerLeaderStaysWhileNoWriteWaitsForItsSyncs(long syncMs) {
+        found(NODE, ClusterPlan.Trait.SEVERAL_FOLDERS);
+        cluster.operator().configure(ClusterClients.PLAIN, "internal.segment.bytes", "10000000");
+        cluster.run(1_000);
+        disks.delay(node(), Operation.FORCE, sickDir(), 2_000);
+        cluster.run(3_000);
+        cluster.operator().prefer(sick, 1);
+        cluster.run(3_000);
+
+        disks.delay(node(), Operation.FORCE, sickDir(), syncMs);
+
+        assertNoBrokerIsFencedFor(25);
+        assertThat(cluster.metadata().of(good).leader()).isEqualTo(NODE);
+        assertThat(cluster.metadata().of(sick).isr().toList()).contains(NODE);
+    }
+
     @Test
     void byDefaultNoWriteWaitsForAFollowersSyncs() {
         found(1, ClusterPlan.Trait.SEVERAL_FOLDERS);

@@ -32,6 +32,7 @@ public final class FolderPaces {
     private final Shard shard;
     private final Map<FolderUse, DiskPace> paces = new HashMap<>();
     private final Set<Path> comparingSyncs = new HashSet<>();
+    private final Set<Path> retryingSyncs = new HashSet<>();
     private final LineLimit lines = new LineLimit(more -> LOG.info("Left out {} more lines about slow disks", more));
 
     /** Null while the disks are not timed. */
@@ -190,11 +191,29 @@ public final class FolderPaces {
         forgetLater(turn);
     }
 
-    /** A former leader that follows needs no flush. Without one, nothing would show that its disk is quick again. */
-    void retrySyncs(Partition partition) {
-        if (!partition.leadership().leads() && holds(partition, DiskUse.SYNC, DiskPace::isVerySlow)) {
-            partition.log().flushes().await(partition.log().logEndOffset());
+    /**
+     * A former leader that follows needs no flush. Without one, nothing would show that its disk is quick again. The flush
+     * waits for a quick probe, since a slow one would count as a hang, and hold up the flushes of leaders.
+     */
+    void retrySyncs(Partition partition, Disk disk, Burst burst, ShardTurn turn) {
+        Path dir = dirOf(partition);
+        if (followsAfterSlowSyncs(partition) && retryingSyncs.add(dir)) {
+            // This call begins the probe.
+            probe(partition, disk);
+            turn.timers().at(turn.nowMs() + DiskUse.SYNC.verySlowMs / 2, _ -> {
+                retryingSyncs.remove(dir);
+                if (partition.isOnline()
+                        && followsAfterSlowSyncs(partition)
+                        && probe(partition, disk) == Fitness.Writes.QUICK) {
+                    partition.log().flushes().await(partition.log().logEndOffset());
+                    burst.touch(partition, turn);
+                }
+            });
         }
+    }
+
+    private boolean followsAfterSlowSyncs(Partition partition) {
+        return !partition.leadership().leads() && holds(partition, DiskUse.SYNC, DiskPace::isVerySlow);
     }
 
     /** Called when a log's end has moved. Followers flush at the same time as their leader, so they are timed from now. */

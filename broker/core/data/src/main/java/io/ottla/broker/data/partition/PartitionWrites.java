@@ -1,6 +1,7 @@
 package io.ottla.broker.data.partition;
 
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.append.BackgroundWrites;
 import io.ottla.storage.segment.BackgroundWrite;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ public final class PartitionWrites {
 
     private final PartitionTable table;
     private final Burst burst;
+    private final Disk disk;
     private final DiskWork diskThreads;
     private final Map<BackgroundWrite, CompletableFuture<Void>> running = new HashMap<>();
     private final Map<Partition, Long> copiedBytes = new HashMap<>();
@@ -30,9 +32,10 @@ public final class PartitionWrites {
     private long allCopiedBytes;
     private boolean isStopped;
 
-    PartitionWrites(PartitionTable table, Burst burst, DiskWork diskThreads) {
+    PartitionWrites(PartitionTable table, Burst burst, Disk disk, DiskWork diskThreads) {
         this.table = table;
         this.burst = burst;
+        this.disk = disk;
         this.diskThreads = diskThreads;
         this.paces = new FolderPaces(table.shard());
     }
@@ -55,7 +58,7 @@ public final class PartitionWrites {
             paces.waits(partition, DiskUse.SYNC, turn);
             long endOffset = partition.log().logEndOffset();
             writeInBackground(partition);
-            paces.retrySyncs(partition);
+            paces.retrySyncs(partition, disk, burst, turn);
             if (partition.log().logEndOffset() > endOffset) {
                 paces.compareSyncs(partition, turn);
             }

@@ -53,7 +53,7 @@ public final class ShardWiring {
         table = new PartitionTable(shard, knowledge);
         failures = new PartitionFailures(table, knowledge, environment.disk());
         burst = new Burst(failures);
-        writes = new PartitionWrites(table, burst, diskThreads);
+        writes = new PartitionWrites(table, burst, environment.disk(), diskThreads);
         flushes = new ShardFlushes(writes, newFlushQueue(), newFlushQueue());
         delayed = new DelayedPartitions(failures, waits);
         handOvers = new HandOvers(paces(), flushes, early);
