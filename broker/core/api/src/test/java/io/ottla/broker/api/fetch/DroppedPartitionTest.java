@@ -65,6 +65,16 @@ class DroppedPartitionTest {
     }
 
     @Test
+    void theWaitIsWholeAgainOnceThePartitionIsBack() {
+        receiveARecord();
+        client.forget(broker.partition("topic", BUSY));
+        waitsOfFetches(1);
+        client.seek(broker.partition("topic", BUSY), 1);
+
+        assertThat(waitsOfFetches(3)).last().isEqualTo(SessionClient.WAIT_MS);
+    }
+
+    @Test
     void aClientThatAsksForManyBytesKeepsItsWait() {
         receiveARecord();
         client.forget(broker.partition("topic", BUSY));

@@ -54,8 +54,11 @@ final class FetchSession {
     /** From this time on, a request reads all partitions. */
     private long readAllMs;
 
-    /** The last time at which a consumer has dropped a partition whose records it held. Null if it never has. */
-    private Long droppedMs;
+    /** The last time at which a consumer has dropped a partition whose records it held. */
+    private long droppedMs;
+
+    /** The partitions that were dropped like that, less those that were added since. */
+    private int dropped;
 
     private boolean isClosed;
 
@@ -144,6 +147,9 @@ final class FetchSession {
     void update(List<FetchPartition> changed, List<FetchTarget> forgotten, long nowMs) {
         for (FetchPartition partition : changed) {
             Tracked tracked = track(partition.target());
+            if (tracked.asked == null && dropped > 0) {
+                dropped--;
+            }
             // A known name is kept. After a deletion, the client then gets UNKNOWN_TOPIC_OR_PARTITION, not
             // UNKNOWN_TOPIC_ID.
             String known = tracked.asked == null ? null : tracked.asked.topicName();
@@ -169,6 +175,7 @@ final class FetchSession {
                 gone.add(tracked);
                 if (tracked.holdsRecords && !privileged) {
                     droppedMs = nowMs;
+                    dropped++;
                 }
             }
         }
@@ -185,7 +192,7 @@ final class FetchSession {
      * responses, with the default {@code fetch.max.wait.ms}.
      */
     long waitMsMax(long nowMs) {
-        return droppedMs == null ? Long.MAX_VALUE : Math.max(FIRST_WAIT_AFTER_DROP_MS, nowMs - droppedMs);
+        return dropped == 0 ? Long.MAX_VALUE : Math.max(FIRST_WAIT_AFTER_DROP_MS, nowMs - droppedMs);
     }
 
     /** Ends the session. A fetch that is under way goes on without alarms. */
