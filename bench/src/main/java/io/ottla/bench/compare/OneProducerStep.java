@@ -1,11 +1,11 @@
 package io.ottla.bench.compare;
 
-import io.ottla.bench.proc.ProcessUsage;
 import io.ottla.bench.load.BrokerClient;
-import io.ottla.compat.accidents.SlowWrites;
-import io.ottla.compat.process.Target;
+import io.ottla.bench.proc.ProcessUsage;
 import io.ottla.bench.transactions.ProducerLoop;
 import io.ottla.bench.transactions.ProducerLoop.Pass;
+import io.ottla.compat.accidents.SlowWrites;
+import io.ottla.compat.process.Target;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -66,7 +66,8 @@ record OneProducerStep(Pass pass, Map<String, String> topicSettings, Duration sy
             ProducerLoop loop = new ProducerLoop(target.bootstrap(), TOPIC, pass);
             try {
                 Thread.sleep(turn.warmUpOf(pass.toString()));
-                try (var _ = syncTime.isZero() ? null : SlowWrites.begin(target.settings(), target.dataFolder(), syncTime)) {
+                try (var _ =
+                        syncTime.isZero() ? null : SlowWrites.begin(target.settings(), target.dataFolder(), syncTime)) {
                     return sample(target, loop, turn.scale().measuredOr(MEASURED));
                 }
             } finally {

@@ -45,10 +45,10 @@ final class OpenMessagingCases {
                     Row.of(Measure.IDLE_PERCENT)));
 
     private static final Case DELETION = new Case(
-            "OpenMessaging, a deleted topic",
-            Case.When.BY_NAME,
-            OpenMessagingCluster.withDeletion(USUAL, FIXED, Duration.ofMinutes(5)),
-            List.of(Row.of(Measure.P99_MS), Row.of(Measure.P99_SPREAD), Row.of(Measure.WORST_MS)))
+                    "OpenMessaging, a deleted topic",
+                    Case.When.BY_NAME,
+                    OpenMessagingCluster.withDeletion(USUAL, FIXED, Duration.ofMinutes(5)),
+                    List.of(Row.of(Measure.P99_MS), Row.of(Measure.P99_SPREAD), Row.of(Measure.WORST_MS)))
             .without(Role.REFERENCE);
 
     private static final Case FLUSHING_KAFKA = new Case(

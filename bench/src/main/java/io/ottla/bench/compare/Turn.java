@@ -1,10 +1,10 @@
 package io.ottla.bench.compare;
 
-import io.ottla.compat.accidents.SlowWrites;
 import io.ottla.bench.load.LoadOptions;
 import io.ottla.bench.load.LoadReport;
 import io.ottla.bench.load.LoadRun;
 import io.ottla.bench.proc.FullMemory;
+import io.ottla.compat.accidents.SlowWrites;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;

@@ -68,7 +68,8 @@ public final class ProducerLoop {
                     new ProducerRecord<>(topic, i % pass.partitions(), null, value),
                     (_, refusal) -> failure = refusal == null ? failure : refusal);
         }
-        // A transaction needs this too. Kafka's client may otherwise send EndTxn before the records of a very short one.
+        // A transaction needs this too. Kafka's client may otherwise send EndTxn before the records of a very short
+        // one.
         producer.flush();
     }
 
