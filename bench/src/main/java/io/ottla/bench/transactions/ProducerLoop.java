@@ -68,8 +68,7 @@ public final class ProducerLoop {
                     new ProducerRecord<>(topic, i % pass.partitions(), null, value),
                     (_, refusal) -> failure = refusal == null ? failure : refusal);
         }
-        // A transaction needs this too. Kafka's client may otherwise send EndTxn before the records of a very short
-        // one.
+        // Without this, Kafka's client may also send EndTxn before the records of a very short transaction.
         producer.flush();
     }
 

@@ -34,8 +34,8 @@ class SameAnswersTest {
 
     /**
      * Requests whose right answer changes with time. Each broker removes expired members and transactions at a slightly
-     * different moment. Kafka also answers a change of settings, quotas or rights a moment before its broker shows the
-     * change. So these requests are repeated until the answers are equal, for at most {@link #SETTLED_WITHIN}.
+     * different moment. Kafka also answers a change of settings, quotas, rights or topics a moment before its broker shows
+     * the change. So these requests are repeated until the answers are equal, for at most {@link #SETTLED_WITHIN}.
      */
     private static final Set<ApiKeys> TIMED = EnumSet.of(
             ApiKeys.LIST_GROUPS,
@@ -45,6 +45,7 @@ class SameAnswersTest {
             ApiKeys.DESCRIBE_TRANSACTIONS,
             ApiKeys.DESCRIBE_PRODUCERS,
             ApiKeys.DESCRIBE_CONFIGS,
+            ApiKeys.DESCRIBE_LOG_DIRS,
             ApiKeys.DESCRIBE_CLIENT_QUOTAS,
             ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
             ApiKeys.DESCRIBE_ACLS);
