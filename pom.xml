@@ -44,6 +44,8 @@
     <module>broker/features/tier</module>
     <module>broker/features/status</module>
     <module>broker/features/mirror</module>
+    <module>broker/features/bin</module>
+    <module>broker/features/letters</module>
     <module>broker/features/provision</module>
     <module>broker/features/monitoring</module>
     <module>broker/features/console</module>

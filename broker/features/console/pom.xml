@@ -33,6 +33,16 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
+      <artifactId>ottla-broker-bin</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-broker-letters</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
       <artifactId>ottla-broker-provision</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -1,0 +1,33 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.ottla</groupId>
+    <artifactId>ottla-broker-parent</artifactId>
+    <version>${revision}</version>
+    <relativePath>../../parent/pom.xml</relativePath>
+  </parent>
+  <artifactId>ottla-broker-bin</artifactId>
+  <name>Ottla :: bin</name>
+  <description>Keeps deleted records for a while, and brings them back.</description>
+
+  <properties>
+    <module.name>ottla.broker.bin</module.name>
+    <tier.forks>1</tier.forks>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-broker-part</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-broker-data</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

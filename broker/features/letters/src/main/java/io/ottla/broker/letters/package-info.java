@@ -1,0 +1,2 @@
+/** Lists dead letters, and replays them. */
+package io.ottla.broker.letters;
