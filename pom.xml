@@ -41,6 +41,7 @@
     <module>broker/features/plugins</module>
     <module>broker/features/schemas/registry</module>
     <module>broker/features/schemas</module>
+    <module>broker/features/rest</module>
     <module>broker/features/tier</module>
     <module>broker/features/status</module>
     <module>broker/features/mirror</module>

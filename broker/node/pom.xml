@@ -31,6 +31,11 @@
       <artifactId>ottla-broker-plugins</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-broker-rest</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- Only for ottla.provision.files. -->
     <dependency>
       <groupId>org.snakeyaml</groupId>

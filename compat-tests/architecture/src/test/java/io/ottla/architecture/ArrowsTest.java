@@ -36,6 +36,7 @@ class ArrowsTest {
             "mirror",
             "status",
             "tier",
+            "rest",
             "schemas",
             "plugins",
             "part",
