@@ -104,6 +104,7 @@
     <aws-sdk.version>2.61.10</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commons-io.version>2.22.0</commons-io.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
     <google-common-protos.version>2.85.0</google-common-protos.version>
     <jackson.version>3.3.1</jackson.version>
     <!-- Avro and Kafka Streams need Jackson 2. -->
@@ -268,6 +269,11 @@
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
         <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

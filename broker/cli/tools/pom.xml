@@ -26,6 +26,10 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
+      <groupId>de.siegmar</groupId>
+      <artifactId>fastcsv</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>
@@ -149,7 +153,8 @@
                 kafka_2.13,scala-library,scala-logging_2.13,
                 jopt-simple,argparse4j,jackson-core,jackson-databind,jackson-annotations,jackson-dataformat-csv,
                 jackson-datatype-jdk8,re2j,metrics-core,commons-validator,slf4j-api,slf4j-simple,log4j-api,
-                log4j-to-slf4j,jose4j,pcollections,lz4-java,snappy-java,zstd-jni,ottla-broker-text,picocli,commons-io
+                log4j-to-slf4j,jose4j,pcollections,lz4-java,snappy-java,zstd-jni,ottla-broker-text,picocli,commons-io,
+                fastcsv
               </includeArtifactIds>
               <outputDirectory>${distribution}/tools</outputDirectory>
             </configuration>
