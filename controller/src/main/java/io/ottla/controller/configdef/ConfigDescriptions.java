@@ -1,5 +1,6 @@
 package io.ottla.controller.configdef;
 
+import io.ottla.controller.team.Team;
 import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.image.ConfigResource;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ public final class ConfigDescriptions {
                 && !name.endsWith(OttlaConfigKeys.SCRAM_DISCONNECT)
                 && !name.equals(OttlaConfigKeys.RETENTION_FROM_ARRIVAL)
                 && !name.equals(RackRanges.KEY)
+                && !name.startsWith(Team.KEY)
                 && !ShareGroupDefaults.has(name);
         List<ConfigDescription.Synonym> synonyms = broker.synonyms(name, sensitive).stream()
                 .filter(synonym -> ofThis || synonym.source() == ConfigSource.DYNAMIC_DEFAULT_BROKER)
@@ -70,7 +72,7 @@ public final class ConfigDescriptions {
 
     /** Returns a value for the log, which shows no more than DescribeConfigs. Only brokers have secret settings. */
     public static String withoutSecrets(ConfigResource resource, String name, String value) {
-        boolean isSecret = resource.type() == ConfigResource.Type.BROKER && sensitive(brokerKey(name));
+        boolean isSecret = resource.type() == ConfigResource.Type.BROKER && !name.startsWith(Team.KEY) && sensitive(brokerKey(name));
         return isSecret && value != null ? "[hidden]" : withoutLogin(name, value);
     }
 

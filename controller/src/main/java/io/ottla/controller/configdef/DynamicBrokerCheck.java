@@ -37,9 +37,9 @@ public final class DynamicBrokerCheck {
     /** Matches login settings, such as {@code sasl.jaas.config} and {@code listener.name.inside.sasl.jaas.config}. */
     private static final Pattern LOGIN_KEY = Pattern.compile("(listener\\.name\\.[^.]+\\.([^.]+\\.)?)?sasl\\..*");
 
-    /** Matches Ottla's own settings, which only a start reads. The others are the racks of clients, and what the commands for balancing and mirrors leave. */
+    /** Matches Ottla's own settings, which only a start reads. The others are the racks of clients, the teams, and what the commands for balancing and mirrors leave. */
     private static final Pattern OWN_SETTING = Pattern.compile(
-            "ottla\\.((?!client\\.rack\\.ranges$|balance\\.|mirror\\.[^.]+\\.(topics|groups|acls|throttle|cluster\\.id)$).+"
+            "ottla\\.((?!client\\.rack\\.ranges$|balance\\.|team\\.|mirror\\.[^.]+\\.(topics|groups|acls|throttle|cluster\\.id)$).+"
                     + "|balance\\.bytes\\.per\\.second)");
 
     /** Matches misspellings of {@link RackRanges#KEY}, the only own key of brokers that is about racks or ranges. */

@@ -1,5 +1,7 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.team.Team;
+import io.ottla.controller.team.TeamLedger;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.record.VersionedRecord;
@@ -28,6 +30,7 @@ public record AlterConfigs(Map<ConfigResource, Map<String, Optional<String>>> co
     public Decision<Map<ConfigResource, Optional<ApiError>>> decide(DecisionInput input) {
         List<VersionedRecord> records = new ArrayList<>();
         Map<ConfigResource, Optional<ApiError>> outcomes = new LinkedHashMap<>();
+        TeamLedger teams = new TeamLedger(input);
         configs.forEach((resource, values) -> {
             SortedMap<String, Optional<String>> changes = new TreeMap<>(values);
             for (String key : input.image().configs().of(resource).keySet()) {
@@ -36,7 +39,7 @@ public record AlterConfigs(Map<ConfigResource, Map<String, Optional<String>>> co
                 }
             }
             ConfigChange change =
-                    ConfigChange.of(resource, changes, input).checkedBy(input.policy(), resource, values.keySet());
+                    ConfigChange.of(resource, changes, input).checkedBy(input.policy(), resource, values.keySet()).admittedBy(teams, resource);
             records.addAll(change.records());
             outcomes.put(resource, change.error());
         });
@@ -46,6 +49,7 @@ public record AlterConfigs(Map<ConfigResource, Map<String, Optional<String>>> co
     /** Tools that replace all settings know nothing of these keys, and would drop them by accident. */
     private static boolean outlasts(ConfigResource resource, String key) {
         return ConfigChange.isOfMirror(resource, key)
+                || key.startsWith(Team.KEY)
                 || key.equals(SchemasTopic.DELETED_EPOCH)
                 || key.equals(OttlaConfigKeys.DELETION_PROTECTION);
     }

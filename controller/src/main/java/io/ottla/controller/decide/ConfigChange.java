@@ -1,5 +1,7 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.team.Team;
+import io.ottla.controller.team.TeamLedger;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.image.ConfigResource;
@@ -115,6 +117,12 @@ record ConfigChange(List<VersionedRecord> records, Optional<ApiError> error) {
         return refusal.isEmpty() ? this : new ConfigChange(List.of(), refusal);
     }
 
+    /** Returns this change, or its refusal by the limits of a team. */
+    ConfigChange admittedBy(TeamLedger teams, ConfigResource resource) {
+        Optional<ApiError> refusal = teams.admitSettings(resource, records);
+        return refusal.isEmpty() ? this : new ConfigChange(List.of(), refusal);
+    }
+
     private static Optional<ApiError> refusalOf(
             ConfigResource resource, String key, String value, DecisionInput input) {
         boolean broker = resource.type() == ConfigResource.Type.BROKER;
@@ -132,6 +140,9 @@ record ConfigChange(List<VersionedRecord> records, Optional<ApiError> error) {
         if (value != null && value.getBytes(StandardCharsets.UTF_8).length > Short.MAX_VALUE) {
             return invalid("The configuration value cannot be added because it exceeds the maximum value size of "
                     + Short.MAX_VALUE + " bytes.");
+        }
+        if (broker && value != null && key.startsWith(Team.KEY)) {
+            return Team.refusalOfSetting(resource, key, value).flatMap(ConfigChange::invalid);
         }
         return Optional.empty();
     }

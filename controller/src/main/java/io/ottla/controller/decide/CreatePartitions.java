@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.team.TeamLedger;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
@@ -52,8 +53,9 @@ public record CreatePartitions(List<Growth> topics, boolean validateOnly, boolea
         }
         List<VersionedRecord> records = new ArrayList<>();
         List<Outcome> outcomes = new ArrayList<>();
+        TeamLedger teams = new TeamLedger(input);
         for (Growth growth : topics) {
-            outcomes.add(new Outcome(growth.topic(), grow(growth, input, allowance, records)));
+            outcomes.add(new Outcome(growth.topic(), grow(growth, input, teams, allowance, records)));
         }
         return Decision.ifRoom(records, outcomes, validateOnly, input);
     }
@@ -66,7 +68,7 @@ public record CreatePartitions(List<Growth> topics, boolean validateOnly, boolea
     }
 
     private Optional<ApiError> grow(
-            Growth growth, DecisionInput input, Allowance allowance, List<VersionedRecord> records) {
+            Growth growth, DecisionInput input, TeamLedger teams, Allowance allowance, List<VersionedRecord> records) {
         TopicImage topic = input.image().topics().topic(growth.topic());
         if (topic == null) {
             return Optional.of(new ApiError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
@@ -89,6 +91,10 @@ public record CreatePartitions(List<Growth> topics, boolean validateOnly, boolea
         return switch (layout) {
             case TopicLayout.Refused refused -> Optional.of(refused.error());
             case TopicLayout.Planned planned -> {
+                Optional<ApiError> refusal = teams.admitPartitions(topic.name(), configs, planned.partitions());
+                if (refusal.isPresent()) {
+                    yield refusal;
+                }
                 if (!allowance.take(planned.partitions().size())) {
                     yield Optional.of(THROTTLED);
                 }

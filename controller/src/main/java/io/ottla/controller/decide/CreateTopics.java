@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.team.TeamLedger;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.storage.budget.Sender;
@@ -90,9 +91,9 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, Optional
         }
         List<VersionedRecord> records = new ArrayList<>();
         List<Outcome> outcomes = new ArrayList<>();
-        NamesWithoutCase names = new NamesWithoutCase(input.image());
+        Taken taken = new Taken(input);
         for (NewTopic topic : topics) {
-            outcomes.add(create(topic, Optional.empty(), names, input, allowance, records));
+            outcomes.add(create(topic, Optional.empty(), taken, input, allowance, records));
         }
         Decision<List<Outcome>> decision = isOfCoordinators(input)
                 ? Decision.atomic(validateOnly ? List.of() : records, outcomes)
@@ -156,16 +157,23 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, Optional
                 : Optional.empty();
     }
 
+    /** The names, and the parts of teams' limits, that the cluster's topics and a command's earlier topics have taken. */
+    record Taken(NamesWithoutCase names, TeamLedger teams) {
+        Taken(DecisionInput input) {
+            this(new NamesWithoutCase(input.image()), new TeamLedger(input));
+        }
+    }
+
     /** Adds the records of one topic. It has an origin if it is restored, or is a mirror. */
     static Outcome create(
             NewTopic topic,
             Optional<RestoreTopic.Origin> origin,
-            NamesWithoutCase names,
+            Taken taken,
             DecisionInput input,
             Allowance allowance,
             List<VersionedRecord> records) {
         Optional<ApiError> badName =
-                TopicNames.validateNew(topic.name(), input.image()).or(() -> names.refusalOf(topic.name()));
+                TopicNames.validateNew(topic.name(), input.image()).or(() -> taken.names().refusalOf(topic.name()));
         if (badName.isPresent()) {
             return new Failed(topic.name(), badName.get());
         }
@@ -190,7 +198,8 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, Optional
             case TopicLayout.Planned planned -> {
                 short replicas = (short) planned.partitions().get(0).replicas().size();
                 Optional<ApiError> refusal = input.policy()
-                        .refusal(new Policy.Creation(topic, planned.partitions().size(), replicas));
+                        .refusal(new Policy.Creation(topic, planned.partitions().size(), replicas))
+                        .or(() -> taken.teams().admitPartitions(topic.name(), topic.configs(), planned.partitions()));
                 if (refusal.isPresent()) {
                     yield new Failed(topic.name(), refusal.get());
                 }
@@ -202,7 +211,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, Optional
                         ? origin.get().leaderEpoch()
                         : SchemasTopic.begin(topic.name(), input.image(), records);
                 records.addAll(planned.records(topic.name(), id, leaderEpoch, configs.records(), input));
-                names.take(topic.name());
+                taken.names().take(topic.name());
                 yield new Created(topic.name(), id, planned.partitions().size(), replicas, topic.configs());
             }
         };

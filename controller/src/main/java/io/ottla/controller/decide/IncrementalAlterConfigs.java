@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.team.TeamLedger;
 import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.record.VersionedRecord;
@@ -41,8 +42,9 @@ public record IncrementalAlterConfigs(Map<ConfigResource, Map<String, Change>> c
     public Decision<Map<ConfigResource, Optional<ApiError>>> decide(DecisionInput input) {
         List<VersionedRecord> records = new ArrayList<>();
         Map<ConfigResource, Optional<ApiError>> outcomes = new LinkedHashMap<>();
+        TeamLedger teams = new TeamLedger(input);
         changes.forEach((resource, keys) -> {
-            ConfigChange change = change(resource, keys, input);
+            ConfigChange change = change(resource, keys, input).admittedBy(teams, resource);
             records.addAll(change.records());
             outcomes.put(resource, change.error());
         });

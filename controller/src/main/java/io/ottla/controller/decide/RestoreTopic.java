@@ -55,7 +55,7 @@ public record RestoreTopic(CreateTopics.NewTopic topic, Origin origin, boolean v
         }
         List<VersionedRecord> records = new ArrayList<>();
         CreateTopics.Outcome outcome = CreateTopics.create(
-                topic, Optional.of(origin), new NamesWithoutCase(input.image()), input, allowance, records);
+                topic, Optional.of(origin), new CreateTopics.Taken(input), input, allowance, records);
         if (outcome instanceof CreateTopics.Failed failed && lacksBrokersForNow(failed, input)) {
             return Decision.reject(ErrorCode.NOT_ENOUGH_REPLICAS, "Too many brokers are stopping or down.");
         }

@@ -1,5 +1,6 @@
 package io.ottla.controller.decide.partition;
 
+import io.ottla.controller.team.TeamLedger;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.Decision;
@@ -40,7 +41,8 @@ public record AlterPartitionReassignments(List<Target> targets, boolean allowRep
     public Decision<List<Optional<ApiError>>> decide(DecisionInput input) {
         PartitionUpdates updates = new PartitionUpdates(input);
         List<Optional<ApiError>> outcomes = new ArrayList<>();
-        targets.forEach(target -> outcomes.add(alter(target, input, updates)));
+        TeamLedger teams = new TeamLedger(input);
+        targets.forEach(target -> outcomes.add(alter(target, input, teams, updates)));
         return targets.stream().allMatch(target -> repairs(target, input.image()))
                 ? Decision.atomic(updates.records(), outcomes)
                 : Decision.ifRoom(updates.records(), outcomes, false, input);
@@ -60,7 +62,7 @@ public record AlterPartitionReassignments(List<Target> targets, boolean allowRep
                 <= lost;
     }
 
-    private Optional<ApiError> alter(Target target, DecisionInput input, PartitionUpdates updates) {
+    private Optional<ApiError> alter(Target target, DecisionInput input, TeamLedger teams, PartitionUpdates updates) {
         TopicImage topic = input.image().topics().topic(target.topic());
         if (topic == null) {
             return error(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "Unable to find a topic named " + target.topic() + ".");
@@ -72,7 +74,7 @@ public record AlterPartitionReassignments(List<Target> targets, boolean allowRep
         }
         return target.replicas().isEmpty()
                 ? cancel(topic, target.partition(), input, updates)
-                : begin(topic, target, input, updates);
+                : begin(topic, target, input, teams, updates);
     }
 
     private static Optional<ApiError> cancel(
@@ -105,7 +107,7 @@ public record AlterPartitionReassignments(List<Target> targets, boolean allowRep
         return Optional.empty();
     }
 
-    private Optional<ApiError> begin(TopicImage topic, Target target, DecisionInput input, PartitionUpdates updates) {
+    private Optional<ApiError> begin(TopicImage topic, Target target, DecisionInput input, TeamLedger teams, PartitionUpdates updates) {
         PartitionRegistration partition = topic.partition(target.partition());
         List<Integer> wanted = target.replicas().orElseThrow();
         Optional<ApiError> invalid =
@@ -119,6 +121,10 @@ public record AlterPartitionReassignments(List<Target> targets, boolean allowRep
             return error(
                     ErrorCode.INVALID_REPLICATION_FACTOR,
                     "The replication factor is changed from " + current + " to " + wanted.size());
+        }
+        Optional<ApiError> refusal = teams.admitMove(topic.name(), partition, wanted.size());
+        if (refusal.isPresent()) {
+            return refusal;
         }
         Reassignment next = present.begin(ReplicaList.from(wanted));
         updates.alter(

@@ -1,5 +1,6 @@
 package io.ottla.broker.api.discovery;
 
+import io.ottla.controller.team.TeamLedger;
 import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.net.dispatch.Access;
 import io.ottla.controller.decide.ApiError;
@@ -62,7 +63,7 @@ final class TopicAnswers {
     }
 
     /**
-     * The error for a topic that does not exist. An invalid name or replication factor, and a lack of memory, are
+     * The error for a topic that does not exist. An invalid name or replication factor, a lack of memory and a team's limit are
      * reported as such. After any other error of the creation, the topic is reported as unknown, so that the client
      * asks again.
      */
@@ -73,7 +74,8 @@ final class TopicAnswers {
         boolean forGood = creationError != null
                 && (creationError.code() == ErrorCode.INVALID_TOPIC_EXCEPTION
                         || creationError.code() == ErrorCode.INVALID_REPLICATION_FACTOR
-                        || MetadataBudget.isRefusal(creationError));
+                        || MetadataBudget.isRefusal(creationError)
+                        || TeamLedger.isRefusal(creationError.message()));
         return forGood ? creationError.code() : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     }
 
