@@ -57,6 +57,7 @@ nav:
       - Less traffic between zones: zones.md
       - Everyday tasks: everyday.md
       - Declared topics and users: provisioning.md
+      - Limits for teams: teams.md
       - Backups: backups.md
       - Tiered storage: tiered-storage.md
   - Secure it:

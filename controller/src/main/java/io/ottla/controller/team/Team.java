@@ -1,5 +1,6 @@
 package io.ottla.controller.team;
 
+import java.util.LinkedHashMap;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.broker.text.json.Json;
 import io.ottla.broker.text.json.JsonFields;
@@ -103,10 +104,17 @@ public record Team(String prefix, String owner, OptionalInt maxPartitions, Optio
 
     private JsonObject addTo(JsonObject json) {
         json.put(OWNER, owner);
-        maxPartitions.ifPresent(limit -> json.put(MAX_PARTITIONS, limit));
-        maxBytes.ifPresent(limit -> json.put(MAX_BYTES, limit));
-        minReplicas.ifPresent(limit -> json.put(MIN_REPLICAS, limit));
+        limits().forEach((name, limit) -> json.put(name, limit.longValue()));
         return json;
+    }
+
+    /** The limits that hold, by the names of their fields. */
+    public Map<String, Long> limits() {
+        Map<String, Long> limits = new LinkedHashMap<>();
+        maxPartitions.ifPresent(limit -> limits.put(MAX_PARTITIONS, (long) limit));
+        maxBytes.ifPresent(limit -> limits.put(MAX_BYTES, limit));
+        minReplicas.ifPresent(limit -> limits.put(MIN_REPLICAS, (long) limit));
+        return limits;
     }
 
     public Team withoutLimits() {

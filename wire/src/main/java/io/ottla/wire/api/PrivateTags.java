@@ -131,6 +131,10 @@ public final class PrivateTags {
     @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
     public static final int TRAFFIC_BY_USER = 15_090;
 
+    /** Asks a broker for the teams, with their limits and their use. */
+    @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
+    public static final int TEAMS = 15_120;
+
     /** Asks a broker for the traffic of its partitions, and for the leaders that it has for the sake of even traffic. */
     @CarriedBy({
         DescribeLogDirsRequest.class,

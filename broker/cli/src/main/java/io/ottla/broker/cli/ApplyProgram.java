@@ -74,7 +74,7 @@ final class ApplyProgram extends ClientCommand {
     @Override
     Usage usage(String name) {
         return client(
-                        "Makes topics, users and the settings of groups match those in files.",
+                        "Makes topics, users, teams and the settings of groups match those in files.",
                         "Takes Strimzi's KafkaTopic and KafkaUser. Never deletes a topic or a user.")
                 .exitCodes("0 success, 1 refused, failed or different, 2 wrong option or file")
                 .with(
@@ -102,7 +102,7 @@ final class ApplyProgram extends ClientCommand {
         Declared declared = read(parsed, skipped).withReplicasAtMost(replicasMax);
         skipped.forEach(this::say);
         if (declared.isEmpty()) {
-            return fail(ExitCode.WRONG_USE, "the files have no KafkaTopic, KafkaUser or KafkaGroup");
+            return fail(ExitCode.WRONG_USE, "the files have no KafkaTopic, KafkaUser, KafkaGroup or KafkaTeam");
         }
         Attempt last = parsed.has(WAIT) ? attemptPatiently(declared, parsed) : attempt(declared, parsed);
         ApplyResult result = resultOf(last, parsed);

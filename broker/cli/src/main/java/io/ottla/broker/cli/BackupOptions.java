@@ -98,7 +98,7 @@ final class BackupOptions {
                         "Brings topics back at their offsets, with their settings and their groups' offsets. Never overwrites a topic. After an interruption, the same command goes on.")
                 .with(TOPIC, EXCLUDE, TO_DATETIME, CopyOptions.ACCEPT, CopyOptions.DRY_RUN)
                 .with(flag(Wish.Option.ACLS, "Also adds the ACLs; with --topic, those of these topics."))
-                .with(flag(Wish.Option.QUOTAS, "Also adds the quotas."))
+                .with(flag(Wish.Option.QUOTAS, "Also adds the quotas and the teams."))
                 .with(flag(
                         Wish.Option.ACCEPT_INCOMPLETE,
                         "Also takes a point that lacks records of these topics, and leaves out damaged records."));

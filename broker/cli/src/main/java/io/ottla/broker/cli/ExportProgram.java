@@ -24,7 +24,7 @@ final class ExportProgram extends ClientCommand {
     @Override
     Usage usage(String name) {
         return client(
-                        "Prints topics, ACLs, quotas and the settings of groups for 'ottla apply'.",
+                        "Prints topics, ACLs, quotas, teams and the settings of groups for 'ottla apply'.",
                         "Prints no passwords, and changes nothing. It also works on Kafka.")
                 .exitCodes("0 success, 1 failed or incomplete, 2 wrong option or setting")
                 .with(ONLY_TOPICS);

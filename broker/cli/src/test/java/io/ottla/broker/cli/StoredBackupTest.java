@@ -128,7 +128,7 @@ class StoredBackupTest {
         try (var points = Files.list(folder.resolve("points"))) {
             Path file = points.findFirst().orElseThrow();
             Point old = Point.parse(Files.readAllBytes(file));
-            var access = new SavedAccess(old.access().acls(), Optional.of(List.of(quota)));
+            var access = new SavedAccess(old.access().acls(), Optional.of(List.of(quota)), List.of());
             var changed =
                     new Point(old.outline(), old.nextCopy(), old.repackedMs(), access, old.topics(), old.groups());
             Files.write(file, changed.toBytes());

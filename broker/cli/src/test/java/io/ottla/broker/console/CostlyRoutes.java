@@ -87,6 +87,7 @@ final class CostlyRoutes {
                 get("users/NAME", "users/user-0-?limit=1000"),
                 get("users/NAME/history", "users/user-0-/history?range=day"),
                 get("traffic", "traffic"),
+                get("teams", "teams"),
                 get("cluster", "cluster"));
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.broker.node;
 
+import io.ottla.broker.api.discovery.TeamsQuestion;
 import io.ottla.broker.api.ResponseCosts;
 import io.ottla.broker.api.discovery.DiscoveryHandlers;
 import io.ottla.broker.api.discovery.GiveUpQuestion;
@@ -158,7 +159,7 @@ final class BrokerRole implements Broker {
         handlers.tellOfStop(clock::isAfterStop);
         handlers.addDiscovery(network.nodeAddresses());
         handlers.add(DiscoveryHandlers.ofCluster(
-                cluster.controller()::image, network.nodeAddresses(), faults::signs, stalls.notices(), questions()));
+                cluster.controller()::image, network.nodeAddresses(), faults::signs, stalls.notices(), questions(cluster)));
         parts.forEach(part -> handlers.add(part.handlers(cluster)));
         handlers.add(quorum.map(QuorumEndpoint::voterHandlers)
                 .orElseGet(() -> QuorumHandlers.forLoneVoter(cluster.controller())));
@@ -167,9 +168,10 @@ final class BrokerRole implements Broker {
                 .namingTopicsBy(id -> partitions().views().current().nameOf(id));
     }
 
-    private List<OwnQuestion> questions() {
+    private List<OwnQuestion> questions(ControllerAccess cluster) {
         List<OwnQuestion> questions = new ArrayList<>();
         questions.add(new GiveUpQuestion(repair::repairs));
+        questions.add(new TeamsQuestion(cluster.controller()::image, node.settings().configs(), node.id()));
         questions.addAll(node.hooks().questions());
         return List.copyOf(questions);
     }

@@ -1,5 +1,7 @@
 package io.ottla.broker.console;
 
+import io.ottla.broker.peer.client.TeamReport;
+import io.ottla.controller.team.Teams;
 import io.ottla.broker.console.access.AccessPages;
 import io.ottla.broker.console.access.OwnAuthorizer;
 import io.ottla.broker.console.action.Actions;
@@ -75,6 +77,7 @@ import java.util.function.Supplier;
  *   GET  /api/users/NAME                host, kind, resource
  *   GET  /api/users/NAME/history        range, client
  *   GET  /api/traffic
+ *   GET  /api/teams
  *   GET  /api/cluster
  *   GET  /api/history                   range
  *   GET  /api/hot
@@ -90,7 +93,7 @@ final class Api {
     private static final int HOT_KEY_LENGTH_MAX = 256;
 
     private static final Set<String> WITHOUT_PARAMETERS =
-            Set.of("now", "cluster", "traffic", "topics/NAME", "topics/NAME/count", "groups/NAME");
+            Set.of("now", "cluster", "traffic", "teams", "topics/NAME", "topics/NAME/count", "groups/NAME");
 
     private final ClusterClient.Home home;
     private final LongSupplier clockMs;
@@ -100,6 +103,7 @@ final class Api {
     private final Optional<MirrorLags> mirrors;
     private final OwnAuthorizer authorizer;
     private final Supplier<Declarations> declarations;
+    private final Supplier<Teams> teams;
     private final Metrics metrics;
     private final Recorder history;
     private final Writes writes;
@@ -129,6 +133,7 @@ final class Api {
         this.mirrors = own.mirrors();
         this.authorizer = own.authorizer();
         this.declarations = own.declarations();
+        this.teams = own.teams();
         this.metrics = own.metrics();
         this.history = own.history();
         this.writes = writes;
@@ -186,6 +191,7 @@ final class Api {
             case "me" ->
                 alone(() -> authorizer.rightsOf(home, query, clockMs.getAsLong()))
                         .put("hasTraffic", history.hasTraffic())
+                        .put("hasTeams", !teams.get().all().isEmpty())
                         .toBytes();
             case "topics" -> computed(watch.view(), address, view -> Pages.topics(view, query, findings::isTiered));
             case "topics/NAME" -> topicPage(address, name, schemas);
@@ -223,6 +229,7 @@ final class Api {
             case "quotas" -> asked(address, client -> new AccessPages(client, authorizer).quotas(query));
             case "users" -> asked(address, client -> new AccessPages(client, authorizer).users(query));
             case "users/NAME" -> asked(address, client -> new AccessPages(client, authorizer).user(name, query));
+            case "teams" -> asked(address, client -> TeamReport.require(client, TeamReport.Detail.USE).toJson());
             case "cluster" -> cluster(address);
             case "history" -> shared.get(address, history(query)::cluster);
             case "topics/NAME/history" -> history(query).topic(name).toBytes();

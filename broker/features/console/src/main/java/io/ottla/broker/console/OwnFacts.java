@@ -1,5 +1,6 @@
 package io.ottla.broker.console;
 
+import io.ottla.controller.team.Teams;
 import io.ottla.broker.console.access.OwnAuthorizer;
 import io.ottla.broker.console.action.Declarations;
 import io.ottla.broker.console.history.Recorder;
@@ -24,4 +25,5 @@ public record OwnFacts(
         Optional<MirrorLags> mirrors,
         OwnAuthorizer authorizer,
         Supplier<Declarations> declarations,
+        Supplier<Teams> teams,
         Recorder history) {}

@@ -27,6 +27,7 @@ record PageFile(String type, byte[] content) {
             Map.entry("/cluster.js", SCRIPT),
             Map.entry("/hot.js", SCRIPT),
             Map.entry("/traffic.js", SCRIPT),
+            Map.entry("/teams.js", SCRIPT),
             Map.entry("/binary.js", SCRIPT),
             Map.entry("/protobuf.js", SCRIPT),
             Map.entry("/payload.js", SCRIPT),

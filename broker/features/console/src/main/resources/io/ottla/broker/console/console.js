@@ -12,6 +12,7 @@ const ROUTES = [[/^#?\/?$/, now], [/^#\/topics$/, topics],
   [/^#\/topics\/(.+)\/(\d+):(\d+)$/, (name, partition, offset) => new Message(name, partition, offset)], [/^#\/topics\/(.+)$/, name => new Topic(name)],
   [/^#\/traffic$/, allTraffic], [/^#\/traffic\?/, () => trafficOf(new URLSearchParams(location.hash.replace(/^.*?\?/, '')))],
   [/^#\/groups$/, groups], [/^#\/groups\/(.*)$/, group], [/^#\/cluster$/, cluster], [/^#\/subjects$/, subjects],
+  [/^#\/teams$/, allTeams],
   [/^#\/access(?:\/users)?$/, users], [/^#\/access\/users\/(.*)$/, name => new User(name)], [/^#\/access\/acls$/, acls], [/^#\/access\/quotas$/, quotas],
   [/^#\/subjects\/([^/]+)\/(\d+)$/, (name, version) => new Subject(name, Number(version))], [/^#\/subjects\/(.+)$/, name => new Subject(name)]]
 

@@ -23,6 +23,7 @@ const mayOnAnyTopic = operation => me.unlimited || me.onAnyTopic.includes(operat
 function showHeader () {
   document.getElementById('traffic').hidden = !me.hasTraffic
   document.getElementById('subjects').hidden = !hasSchemas
+  document.getElementById('teams').hidden = !me.hasTeams
   document.getElementById('access').hidden = !mayOnCluster('DESCRIBE') && !mayOnCluster('DESCRIBE_CONFIGS')
   document.getElementById('locked').hidden = canChange() || !mayOnCluster('ALTER_CONFIGS')
   patch(document.getElementById('user'), me.user === null ? [] : [h('bdi', { title: 'You are logged in as this user' }, nameOf(me.user)),

@@ -1,5 +1,6 @@
 package io.ottla.broker.console;
 
+import io.ottla.controller.team.Teams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.sign.Sign;
@@ -144,6 +145,7 @@ class FindingsTest {
                         Optional.empty(),
                         new OwnAuthorizer(Authorizer.NONE, "", Optional.empty(), Set.of()),
                         () -> Declarations.NONE,
+                        () -> Teams.NONE,
                         null),
                 Writes.NONE,
                 neverRun -> {},

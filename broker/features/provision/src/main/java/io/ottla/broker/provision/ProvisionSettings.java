@@ -87,7 +87,7 @@ public final class ProvisionSettings {
             add(TopicList.topic(OttlaKeys.PROVISION_TOPICS, entry));
         }
         addFromVariable();
-        return new Declared(List.copyOf(topics.values()), inFiles.users(), inFiles.groups());
+        return new Declared(List.copyOf(topics.values()), inFiles.users(), inFiles.groups(), inFiles.teams());
     }
 
     private void warnOfHosts(Declared.User user) {

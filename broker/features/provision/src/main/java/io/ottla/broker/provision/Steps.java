@@ -1,5 +1,9 @@
 package io.ottla.broker.provision;
 
+import java.util.Collections;
+import io.ottla.broker.provision.plan.Plan;
+import java.util.function.Predicate;
+import io.ottla.controller.team.TeamLedger;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
@@ -71,6 +75,9 @@ public final class Steps {
         for (List<Change> stage : byStage(changes)) {
             refused.putAll(steps.refusedOf(stage));
         }
+        // The cluster has judged by the former limits.
+        Predicate<Change> waitsForTeam = Plan.waitsForTeam(changes);
+        refused.entrySet().removeIf(each -> waitsForTeam.test(each.getKey()) && TeamLedger.isRefusal(each.getValue().text()));
         return refused;
     }
 
@@ -129,6 +136,10 @@ public final class Steps {
     /** Returns a reply for each change, in their order; none if they cannot be checked. */
     private List<Reply<Void>> send(List<Change> stage) throws IOException {
         return switch (stage.getFirst().stage()) {
+            case SET_TEAM -> {
+                var teams = as(Change.SetTeam.class, stage).map(Change.SetTeam::team).toList();
+                yield Collections.nCopies(teams.size(), Configs.setTeams(brokers, teams, validateOnly));
+            }
             case CREATE_TOPIC -> {
                 var topics = as(Change.CreateTopic.class, stage)
                         .map(Change.CreateTopic::topic)

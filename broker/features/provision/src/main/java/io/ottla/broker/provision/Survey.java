@@ -1,5 +1,7 @@
 package io.ottla.broker.provision;
 
+import io.ottla.broker.peer.client.TeamReport;
+import io.ottla.controller.team.Teams;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
@@ -171,7 +173,7 @@ public final class Survey {
 
     /** Returns the topics that the user may see, and nothing else. */
     public Export exportTopics(Consumer<String> hidden) throws IOException {
-        return exportWith(Map.of(), List.of(), Map.of(), hidden);
+        return exportWith(Map.of(), List.of(), Map.of(), Teams.NONE, hidden);
     }
 
     /** @param hidden gets each part that the user may not read, with the right that it needs */
@@ -188,6 +190,10 @@ public final class Survey {
         var groups = groups(ids, undescribed::add);
         undescribed.forEach(id -> hidden.accept(hiddenSettings("group " + id)));
         Reply<List<Acl>> acls = Acls.all(brokers);
+        TeamReport teams = TeamReport.ask(brokers, TeamReport.Detail.LIMITS).orElse(TeamReport.EMPTY);
+        if (!teams.isComplete()) {
+            hidden.accept("the other teams, for lack of DescribeConfigs on the cluster");
+        }
         return exportWith(
                 groups,
                 acls.error() == ErrorCode.SECURITY_DISABLED
@@ -196,6 +202,7 @@ public final class Survey {
                 Survey.<Map<Entity, Map<String, Double>>>ifAllowed(
                                 Quotas.all(brokers), "the quotas", "DescribeConfigs", hidden)
                         .orElse(Map.of()),
+                Teams.of(teams.teams()),
                 hidden);
     }
 
@@ -203,12 +210,13 @@ public final class Survey {
             Map<String, Found.Group> groups,
             List<Acl> acls,
             Map<Entity, Map<String, Double>> quotas,
+            Teams teams,
             Consumer<String> hidden)
             throws IOException {
         List<MetadataResponseTopic> topics = existing(Topics.all(brokers));
         topics.removeIf(topic -> topic.isInternal() || TopicNames.isKeptByBrokers(topic.name()));
         Set<String> undescribed = new TreeSet<>();
-        Found found = new Found(described(topics, undescribed::add), Map.of(), groups, acls, quotas, Map.of());
+        Found found = new Found(described(topics, undescribed::add), Map.of(), groups, acls, quotas, Map.of(), teams);
         undescribed.forEach(name -> hidden.accept(hiddenSettings("topic " + name)));
         return new Export(found, undescribed);
     }
@@ -235,7 +243,13 @@ public final class Survey {
                 groups(declared.groups().stream().map(Declared.Group::name).toList(), id -> false),
                 declared.hasAcls() ? acls() : List.of(),
                 users.stream().anyMatch(user -> user.quotas().isPresent()) ? quotas() : Map.of(),
-                users.stream().anyMatch(Declared.User::usesScram) ? scramUsers() : Map.of());
+                users.stream().anyMatch(Declared.User::usesScram) ? scramUsers() : Map.of(),
+                declared.teams().isEmpty() ? Teams.NONE : teams());
+    }
+
+    private Teams teams() throws IOException {
+        return Teams.of(TeamReport.require(brokers, TeamReport.Detail.LIMITS)
+                .teams());
     }
 
     private MetadataResponse metadataOf(Declared declared) throws IOException {

@@ -1,5 +1,7 @@
 package io.ottla.broker.provision;
 
+import io.ottla.controller.team.Team;
+import io.ottla.controller.team.Teams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.peer.client.Quotas;
@@ -26,6 +28,7 @@ final class ModelCluster {
     private static final List<String> TOPICS = List.of("a", "ab", "A_", "007", "null");
     private static final List<String> USERS = List.of("u", "CN=u", "no", "\"x\": #\\ \n\u00e4\uD83D\uDE00");
 
+    final Map<String, Team> teams = new TreeMap<>();
     final Map<String, Integer> partitions = new TreeMap<>();
     final Map<ConfigResource, Map<String, String>> configs = new TreeMap<>();
     final Set<Acl> acls = new LinkedHashSet<>();
@@ -74,11 +77,12 @@ final class ModelCluster {
                 groups.put(resource.name(), new Found.Group(own, Map.of()));
             }
         });
-        return new Found(topics, Map.of(), groups, List.copyOf(acls), quotas, Map.of());
+        return new Found(topics, Map.of(), groups, List.copyOf(acls), quotas, Map.of(), Teams.of(teams.values()));
     }
 
     void make(Change change) {
         switch (change) {
+            case Change.SetTeam set -> teams.put(set.name(), set.team());
             case Change.CreateTopic create -> {
                 assertThat(partitions.put(create.name(), create.topic().partitions()))
                         .isNull();

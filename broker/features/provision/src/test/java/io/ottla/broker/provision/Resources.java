@@ -29,6 +29,10 @@ public final class Resources {
         return resource("ottla.io/v1", "KafkaGroup", name, "config: {" + config + "}");
     }
 
+    public static String team(String name, String spec) {
+        return resource("ottla.io/v1", "KafkaTeam", name, spec);
+    }
+
     public static String secret(String password) {
         return "--- {kind: Secret, metadata: {name: logins}, stringData: {shop: " + password + "}}\n";
     }

@@ -1,5 +1,6 @@
 package io.ottla.broker.cli.backup.format;
 
+import io.ottla.controller.team.Team;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.text.json.JsonFields;
 import io.ottla.broker.text.json.JsonObject;
@@ -11,15 +12,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The ACLs and the quotas of a cluster. Each is empty if the cluster did not tell them. */
-public record SavedAccess(Optional<List<Acl>> acls, Optional<List<Quotas.Change>> quotas) {
-    public static final SavedAccess UNKNOWN = new SavedAccess(Optional.empty(), Optional.empty());
+/**
+ * The ACLs and the quotas of a cluster. Each is empty if the cluster did not tell them.
+ *
+ * @param teams all of them if the point has the quotas, which need the same right
+ */
+public record SavedAccess(Optional<List<Acl>> acls, Optional<List<Quotas.Change>> quotas, List<Team> teams) {
+    public static final SavedAccess UNKNOWN = new SavedAccess(Optional.empty(), Optional.empty(), List.of());
 
     JsonObject toJson() {
         JsonObject json = new JsonObject();
         acls.ifPresent(all -> json.put("acls", all, SavedAccess::jsonOfAcl));
         quotas.ifPresent(all -> json.put("quotas", all, SavedAccess::jsonOfQuota));
-        return json;
+        return teams.isEmpty() ? json : json.put("teams", teams, Team::toJson);
     }
 
     static SavedAccess of(JsonFields json) {
@@ -27,7 +32,8 @@ public record SavedAccess(Optional<List<Acl>> acls, Optional<List<Quotas.Change>
                 json.has("acls") ? Optional.of(JsonLines.list(json, "acls", SavedAccess::aclOf)) : Optional.empty(),
                 json.has("quotas")
                         ? Optional.of(JsonLines.list(json, "quotas", SavedAccess::quotaOf))
-                        : Optional.empty());
+                        : Optional.empty(),
+                json.has("teams") ? JsonLines.list(json, "teams", Team::of) : List.of());
     }
 
     private static JsonObject jsonOfAcl(Acl acl) {

@@ -1,5 +1,6 @@
 package io.ottla.broker.cli.backup.save;
 
+import io.ottla.broker.peer.client.TeamReport;
 import io.ottla.broker.cli.backup.format.SavedAccess;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
@@ -53,7 +54,10 @@ record Offers(BrokerCalls brokers, ApiVersionsResponse versions) {
                 ask(ApiKey.DESCRIBE_CLIENT_QUOTAS, 0, Quotas::all)
                         .map(all -> all.entrySet().stream()
                                 .map(each -> new Quotas.Change(each.getKey(), each.getValue(), Set.of()))
-                                .toList()));
+                                .toList()),
+                has(ApiKey.DESCRIBE_CLUSTER, 0)
+                        ? TeamReport.ask(brokers, TeamReport.Detail.LIMITS).orElse(TeamReport.EMPTY).teams()
+                        : List.of());
     }
 
     private static Reply<List<Acl>> acls(BrokerCalls brokers) throws IOException {

@@ -1,5 +1,9 @@
 package io.ottla.broker.cli.restore.point;
 
+import io.ottla.broker.peer.client.Configs;
+import io.ottla.controller.team.Team;
+import io.ottla.broker.peer.client.TeamReport;
+import io.ottla.controller.team.Teams;
 import io.ottla.broker.cli.backup.format.SavedAccess;
 import io.ottla.broker.cli.backup.job.Job;
 import io.ottla.broker.peer.client.Acls;
@@ -28,7 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Adds the saved ACLs and quotas, if the user has asked for them. It removes and replaces none. */
+/** Adds the saved ACLs, quotas and teams, if the user has asked for them. It removes and replaces none. */
 record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
     private static final Set<ErrorCode> REFUSALS_OF_HOSTS =
             EnumSet.of(ErrorCode.INVALID_REQUEST, ErrorCode.UNSUPPORTED_VERSION);
@@ -48,12 +52,30 @@ record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
         if (wish.has(Wish.Option.QUOTAS) && !quotas.isEmpty()) {
             job.insist(() -> add(quotas, true));
         }
+        if (wish.has(Wish.Option.QUOTAS) && !saved.teams().isEmpty()) {
+            job.insist(() -> addLacking(saved.teams(), true));
+        }
         restore(
                 Wish.Option.QUOTAS,
                 wish.topics().isEmpty() || wish.has(Wish.Option.QUOTAS) ? quotas.size() : 0,
                 "quota",
                 () -> add(quotas, false));
         restore(Wish.Option.ACLS, acls.size(), "ACL", () -> create(acls));
+    }
+
+    /** Comes after the topics, since a team may have been over its limits, and a restore may raise a retention. */
+    void addTeams(List<Team> saved) throws IOException, InterruptedException {
+        int count = wish.topics().isEmpty() || wish.has(Wish.Option.QUOTAS) ? saved.size() : 0;
+        restore(Wish.Option.QUOTAS, count, "team", () -> addLacking(saved, false));
+    }
+
+    private void addLacking(List<Team> saved, boolean validateOnly) throws IOException {
+        Teams present = TeamReport.require(brokers, TeamReport.Detail.LIMITS)
+                .owners();
+        List<Team> lacking = saved.stream().filter(team -> !present.byPrefix().containsKey(team.prefix())).toList();
+        if (!lacking.isEmpty()) {
+            LastingException.check("add the teams", Configs.setTeams(brokers, lacking, validateOnly));
+        }
     }
 
     /** An older cluster refuses or ignores a denial for an address range, and would still take the grants. */

@@ -67,12 +67,15 @@ public record BackupRestore(BrokerCalls brokers, BackupStore store, Wish wish) {
         }
         List<Gap> gaps = restore.check(wish.accepted());
         report.tellAdjustments();
-        new AccessReturn(brokers, job(), wish).run(point.access());
+        var access = new AccessReturn(brokers, job(), wish);
+        access.run(point.access());
         if (wish.has(Wish.Option.DRY_RUN)) {
+            access.addTeams(point.access().teams());
             report.tellDryRun();
             return new Result(pointMs, List.copyOf(chosen.keySet()), 0, gaps);
         }
         List<Target> restored = restore.run(Restore.OnRefusal.STOP, report);
+        access.addTeams(point.access().teams());
         report.tellResult(restored);
         return new Result(pointMs, restored.stream().map(Target::name).toList(), source.sentBytes(), gaps);
     }

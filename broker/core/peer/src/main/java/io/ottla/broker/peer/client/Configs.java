@@ -1,5 +1,6 @@
 package io.ottla.broker.peer.client;
 
+import io.ottla.controller.team.Team;
 import io.ottla.controller.configdef.ConfigSource;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.message.DescribeConfigsRequest;
@@ -185,6 +186,12 @@ public final class Configs {
             }
         }
         return replies;
+    }
+
+    /** Stores teams, or only checks them. All succeed or none. */
+    public static Reply<Void> setTeams(BrokerCalls brokers, List<Team> teams, boolean validateOnly) throws IOException {
+        var edits = teams.stream().map(team -> Edit.SET.of(team.key(), team.value())).toList();
+        return change(brokers, ConfigResource.CLUSTER_DEFAULT, edits, validateOnly);
     }
 
     /** The ids of the groups that have settings. Kafka answers this since 4.1. */

@@ -1,5 +1,6 @@
 package io.ottla.broker.console.wiring;
 
+import io.ottla.controller.team.Teams;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.HostNames;
 import io.ottla.broker.config.Listener;
@@ -117,6 +118,7 @@ final class ConsolePart implements BrokerPart {
                         .map(_ -> new MirrorLags(broker.partitions().views()::current)),
                 authorizerOf(broker),
                 () -> provision.map(part -> declarationsOf(part.declaredNow())).orElse(Declarations.NONE),
+                () -> Teams.in(broker.partitions().views().current().image()),
                 startHistory(broker, parts));
     }
 

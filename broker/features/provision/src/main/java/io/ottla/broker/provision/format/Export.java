@@ -1,5 +1,6 @@
 package io.ottla.broker.provision.format;
 
+import io.ottla.controller.team.Team;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.peer.client.Quotas;
@@ -51,6 +52,7 @@ public final class Export {
 
     /** @param undescribed the topics whose settings are unknown. An empty {@code config} would reset them */
     public Export(Found found, Set<String> undescribed) {
+        found.teams().all().forEach(this::writeTeam);
         new TreeMap<>(found.topics()).forEach((name, topic) -> {
             writeTopic(name, topic);
             if (!undescribed.contains(name)) {
@@ -114,6 +116,13 @@ public final class Export {
         lines.add("metadata:");
         lines.add("  name: " + scalar(name));
         lines.add("spec:");
+    }
+
+    private void writeTeam(Team team) {
+        begin(Kind.TEAM, kubernetesName(team.prefix()));
+        lines.add("  topicPrefix: " + scalar(team.prefix()));
+        lines.add("  " + Team.OWNER + ": " + scalar(team.owner()));
+        team.limits().forEach((name, limit) -> lines.add("  " + name + ": " + limit));
     }
 
     private void writeTopic(String name, Found.Topic topic) {

@@ -1,5 +1,6 @@
 package io.ottla.broker.provision.format;
 
+import io.ottla.broker.text.ByteSize;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.text.FileText;
@@ -130,6 +131,16 @@ record Field(String file, int line, String key, Value value) {
             throw wrong(key + " must be a whole number from 1 to " + max + ", not " + LogText.quoted(digits));
         }
         return Integer.parseInt(digits);
+    }
+
+    /** A number of bytes, which may have a unit. */
+    long size() {
+        String text = PlainValues.number(this);
+        try {
+            return ByteSize.parse(text);
+        } catch (IllegalArgumentException noSize) {
+            throw wrong(key + ": " + noSize.getMessage());
+        }
     }
 
     /** The word that was probably meant. */

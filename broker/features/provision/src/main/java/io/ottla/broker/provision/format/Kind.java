@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 enum Kind {
     TOPIC("KafkaTopic", "kafka.strimzi.io", "v1", "v1beta2", "v1beta1", "v1alpha1"),
     USER("KafkaUser", "kafka.strimzi.io", "v1", "v1beta2", "v1beta1", "v1alpha1"),
-    GROUP("KafkaGroup", "ottla.io", "v1");
+    GROUP("KafkaGroup", "ottla.io", "v1"),
+    TEAM("KafkaTeam", "ottla.io", "v1");
 
     private final String word;
     private final List<String> apiVersions;

@@ -1,5 +1,6 @@
 package io.ottla.broker.provision.format;
 
+import io.ottla.controller.team.Team;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.provision.plan.Declared;
@@ -28,7 +29,7 @@ final class ResourceReader {
     private final List<Field> secrets;
     private final Consumer<String> skipped;
 
-    /** The place of each topic, user and group so far. */
+    /** The place of each resource so far. */
     private final Map<String, String> places = new HashMap<>();
 
     ResourceReader(List<Field> documents, Consumer<String> skipped) {
@@ -49,6 +50,7 @@ final class ResourceReader {
         List<Declared.Topic> topics = new ArrayList<>();
         List<Declared.User> users = new ArrayList<>();
         List<Declared.Group> groups = new ArrayList<>();
+        List<Declared.TeamAt> teams = new ArrayList<>();
         // A Secret whose kind is encrypted too would otherwise count as missing.
         resources.stream().filter(each -> kindOf(each).startsWith("ENC[")).forEach(StandIns::refuseEncrypted);
         for (Field resource : resources) {
@@ -62,10 +64,11 @@ final class ResourceReader {
                     case TOPIC -> topic(resource).ifPresent(topics::add);
                     case USER -> users.add(user(resource, passwords));
                     case GROUP -> groups.add(group(resource));
+                    case TEAM -> teams.add(team(resource));
                 }
             }
         }
-        return new Declared(List.copyOf(topics), List.copyOf(users), List.copyOf(groups));
+        return new Declared(List.copyOf(topics), List.copyOf(users), List.copyOf(groups), List.copyOf(teams));
     }
 
     static Field nameOf(Field resource) {
@@ -118,6 +121,22 @@ final class ResourceReader {
         Optional<Field> config = resource.get("spec").only("config").find("config");
         return new Declared.Group(
                 resource.place(), name, config.map(fields -> config(fields, ConfigDefinitions.group())));
+    }
+
+    private Declared.TeamAt team(Field resource) {
+        Field spec = resource.get("spec").only("topicPrefix", Team.OWNER, Team.MAX_PARTITIONS, Team.MAX_BYTES, Team.MIN_REPLICAS);
+        try {
+            Team team = new Team(
+                    spec.get("topicPrefix").name(),
+                    spec.find(Team.OWNER).orElseGet(() -> nameOf(resource)).name(),
+                    count(spec, Team.MAX_PARTITIONS, Integer.MAX_VALUE),
+                    spec.find(Team.MAX_BYTES).stream().mapToLong(Field::size).findFirst(),
+                    count(spec, Team.MIN_REPLICAS, Short.MAX_VALUE));
+            claim("the prefix '" + team.prefix() + "'", resource);
+            return new Declared.TeamAt(resource.place(), team);
+        } catch (IllegalArgumentException wrong) {
+            throw spec.wrong(wrong.getMessage());
+        }
     }
 
     private static OptionalInt count(Field spec, String key, int max) {

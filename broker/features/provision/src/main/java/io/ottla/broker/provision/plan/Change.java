@@ -1,5 +1,9 @@
 package io.ottla.broker.provision.plan;
 
+import java.util.Map;
+import java.util.Optional;
+import io.ottla.controller.team.Team;
+import java.util.TreeMap;
 import io.ottla.broker.peer.client.ScramCredentials.Password;
 import io.ottla.broker.peer.client.Topics.NewTopic;
 import io.ottla.controller.access.Acl;
@@ -19,6 +23,7 @@ public sealed interface Change {
      * never lapses, and none appears that the user lacks in both states. A new user can log in only when all is there.
      */
     enum Stage {
+        SET_TEAM,
         CREATE_TOPIC,
         CONFIGURE_TOPIC,
         ADD_PARTITIONS,
@@ -41,7 +46,7 @@ public sealed interface Change {
     /** Where the resource is declared. */
     String place();
 
-    /** The name of the topic, group or user. */
+    /** The name of the topic, group or user, or the prefix of the team. */
     String name();
 
     /** Tells declared resources apart, since several may share a place. */
@@ -51,6 +56,31 @@ public sealed interface Change {
 
     /** Says what to do, such as {@code create the topic orders}. Has no secret. */
     String text();
+
+    /** @param before empty for a new team */
+    record SetTeam(String place, Optional<Team> before, Team team) implements Change {
+        @Override
+        public Stage stage() {
+            return Stage.SET_TEAM;
+        }
+
+        @Override
+        public String name() {
+            return team.prefix();
+        }
+
+        @Override
+        public String text() {
+            List<Edit<String>> edits = Edit.between(before.map(SetTeam::fieldsOf).orElse(Map.of()), fieldsOf(team));
+            return (before.isEmpty() ? "add" : "change") + " the team with the prefix '" + name() + "': " + Edit.text(edits, value -> value);
+        }
+
+        private static Map<String, String> fieldsOf(Team team) {
+            Map<String, String> fields = new TreeMap<>(Map.of(Team.OWNER, team.owner()));
+            team.limits().forEach((name, limit) -> fields.put(name, limit.toString()));
+            return fields;
+        }
+    }
 
     record CreateTopic(String place, NewTopic topic) implements Change {
         @Override

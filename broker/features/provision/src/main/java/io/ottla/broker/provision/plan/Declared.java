@@ -1,5 +1,6 @@
 package io.ottla.broker.provision.plan;
 
+import io.ottla.controller.team.Team;
 import io.ottla.broker.peer.client.ScramCredentials.Password;
 import io.ottla.broker.peer.client.Topics.NewTopic;
 import io.ottla.controller.access.Acl;
@@ -16,8 +17,12 @@ import java.util.TreeMap;
  * The resources that a cluster shall have. Each has its {@code place} for messages, such as {@code shop.yaml, line 3}.
  * An absent part of a resource is left alone in the cluster, while an empty one is emptied there.
  */
-public record Declared(List<Topic> topics, List<User> users, List<Group> groups) {
+public record Declared(List<Topic> topics, List<User> users, List<Group> groups, List<TeamAt> teams) {
     public static final Declared NOTHING = new Declared(List.of(), List.of(), List.of());
+
+    public Declared(List<Topic> topics, List<User> users, List<Group> groups) {
+        this(topics, users, groups, List.of());
+    }
 
     public record Topic(
             String place,
@@ -84,9 +89,17 @@ public record Declared(List<Topic> topics, List<User> users, List<Group> groups)
 
     public record Group(String place, String name, Optional<Map<String, String>> config) {}
 
+    /** A team is declared as a whole, so an absent limit is removed. */
+    public record TeamAt(String place, Team team) {
+        TeamAt withReplicasAtMost(int max) {
+            OptionalInt replicas = team.minReplicas().stream().map(count -> Math.min(count, max)).findAny();
+            return new TeamAt(place, new Team(team.prefix(), team.owner(), team.maxPartitions(), team.maxBytes(), replicas));
+        }
+    }
+
     public Declared withReplicasAtMost(int max) {
         return new Declared(
-                topics.stream().map(topic -> topic.withReplicasAtMost(max)).toList(), users, groups);
+                topics.stream().map(topic -> topic.withReplicasAtMost(max)).toList(), users, groups, teams.stream().map(team -> team.withReplicasAtMost(max)).toList());
     }
 
     public boolean isEmpty() {

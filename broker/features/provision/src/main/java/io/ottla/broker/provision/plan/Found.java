@@ -1,5 +1,6 @@
 package io.ottla.broker.provision.plan;
 
+import io.ottla.controller.team.Teams;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.TopicKeyTable;
@@ -24,12 +25,23 @@ public record Found(
         Map<String, Group> groups,
         List<Acl> acls,
         Map<Entity, Map<String, Double>> quotas,
-        Map<String, Set<ScramMechanism>> scramUsers) {
+        Map<String, Set<ScramMechanism>> scramUsers,
+        Teams teams) {
     /** The keys of topics whose change may do harm, and whose defaults differ between clusters. */
     public static final List<String> GUARDED_KEYS = Safeguard.OF_TOPICS.keySet().stream()
             .filter(key -> BrokerConfigs.brokerKeyOfTopic(key).isPresent())
             .sorted()
             .toList();
+
+    public Found(
+            Map<String, Topic> topics,
+            Map<String, String> topicDefaults,
+            Map<String, Group> groups,
+            List<Acl> acls,
+            Map<Entity, Map<String, Double>> quotas,
+            Map<String, Set<ScramMechanism>> scramUsers) {
+        this(topics, topicDefaults, groups, acls, quotas, scramUsers, Teams.NONE);
+    }
 
     /** @param inherited the values that hold without an own one */
     public record Group(Map<String, String> own, Map<String, String> inherited) {}

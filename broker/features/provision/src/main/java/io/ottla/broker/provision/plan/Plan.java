@@ -1,5 +1,6 @@
 package io.ottla.broker.provision.plan;
 
+import io.ottla.controller.team.Teams;
 import io.ottla.broker.peer.client.ScramCredentials.Password;
 import io.ottla.controller.image.ScramMechanism;
 import java.util.EnumSet;
@@ -28,6 +29,15 @@ public record Plan(
     /** Only adds what is missing. It leaves existing topics as they are, and so has no harms. */
     public static Plan toAdd(Declared declared, Found found) {
         return new Planner(found, Planner.Reach.ADD).plan(declared);
+    }
+
+    /** Matches the changes of topics whose limits may be different once the teams among these changes are stored. */
+    public static Predicate<Change> waitsForTeam(List<Change> changes) {
+        Teams changed = Teams.of(changes.stream()
+                .flatMap(change -> change instanceof Change.SetTeam set ? Stream.of(set.team()) : Stream.empty())
+                .toList());
+        Set<Change.Stage> ofTopics = EnumSet.of(Change.Stage.CREATE_TOPIC, Change.Stage.CONFIGURE_TOPIC, Change.Stage.ADD_PARTITIONS);
+        return change -> ofTopics.contains(change.stage()) && changed.teamOf(change.name()).isPresent();
     }
 
     public Plan withNotes(List<String> more) {

@@ -1,5 +1,6 @@
 package io.ottla.broker.provision.plan;
 
+import io.ottla.controller.team.Team;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Hosts;
@@ -43,12 +44,16 @@ final class Planner {
     }
 
     Plan plan(Declared declared) {
+        declared.teams().forEach(this::planTeam);
         declared.topics().forEach(this::planTopic);
         declared.groups().forEach(group -> group.config().ifPresent(config -> planGroup(group, config)));
         for (Declared.User user : declared.users()) {
             user.acls().ifPresent(acls -> planAcls(user, acls));
             user.quotas().ifPresent(quotas -> planQuotas(user, quotas));
             planPassword(user);
+        }
+        if (changes.stream().anyMatch(Plan.waitsForTeam(changes))) {
+            notes.add("the cluster checks the topics against a team's new limits only after it has stored these limits");
         }
         changes.sort(Comparator.comparing(Change::stage));
         return new Plan(
@@ -57,6 +62,13 @@ final class Planner {
                 List.copyOf(harms),
                 List.copyOf(mismatches),
                 List.copyOf(notes));
+    }
+
+    private void planTeam(Declared.TeamAt wanted) {
+        Optional<Team> present = Optional.ofNullable(found.teams().byPrefix().get(wanted.team().prefix()));
+        if (present.isEmpty() || (reach == Reach.MATCH && !present.get().equals(wanted.team()))) {
+            changes.add(new Change.SetTeam(wanted.place(), present, wanted.team()));
+        }
     }
 
     private void planTopic(Declared.Topic topic) {

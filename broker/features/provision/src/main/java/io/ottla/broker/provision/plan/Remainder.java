@@ -26,7 +26,10 @@ final class Remainder {
                                 .isPresent())
                         .toList(),
                 all.users().stream().map(this::ofUser).toList(),
-                all.groups().stream().flatMap(this::ofGroup).toList());
+                all.groups().stream().flatMap(this::ofGroup).toList(),
+                all.teams().stream()
+                        .filter(each -> changes(Change.SetTeam.class, each.place(), each.team().prefix()).findAny().isPresent())
+                        .toList());
     }
 
     private Declared.User ofUser(Declared.User user) {

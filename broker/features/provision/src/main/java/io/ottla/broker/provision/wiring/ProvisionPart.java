@@ -1,5 +1,6 @@
 package io.ottla.broker.provision.wiring;
 
+import io.ottla.controller.team.TeamLedger;
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.api.sign.Sign;
 import io.ottla.broker.config.ForeignClasses;
@@ -122,8 +123,10 @@ public final class ProvisionPart implements BrokerPart {
         }
     }
 
+    /** A team that has used up its limit must not keep the node from starting. */
     private static boolean stopsStart(Problem problem) {
         return !problem.mayPass()
+                && !TeamLedger.isRefusal(problem.text())
                 && !problem.place().equals(ProvisionSettings.VARIABLE)
                 && !problem.place().equals(Additions.EXISTING);
     }
