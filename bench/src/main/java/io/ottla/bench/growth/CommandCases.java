@@ -25,7 +25,7 @@ final class CommandCases {
     private CommandCases() {}
 
     static List<Case> all() {
-        return Stream.of(surveys(), topicsAndGroups(), access(), records(), kafkasTools(), moves())
+        return Stream.of(surveys(), topicsAndGroups(), access(), records(), kafkasTools(), moves(), TeamCases.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /** The console's routes. In a path, a name in the place of NAME gives the route. */
 final class RouteCases {
     /** The console keeps an answer for at most this long. */
-    private static final long KEPT_MS = 5_000;
+    static final long KEPT_MS = 5_000;
 
     private static final long VIEW_MS = 1_000;
 

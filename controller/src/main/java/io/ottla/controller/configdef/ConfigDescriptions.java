@@ -1,8 +1,8 @@
 package io.ottla.controller.configdef;
 
-import io.ottla.controller.team.Team;
 import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.controller.team.Team;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,9 @@ public final class ConfigDescriptions {
 
     /** Returns a value for the log, which shows no more than DescribeConfigs. Only brokers have secret settings. */
     public static String withoutSecrets(ConfigResource resource, String name, String value) {
-        boolean isSecret = resource.type() == ConfigResource.Type.BROKER && !name.startsWith(Team.KEY) && sensitive(brokerKey(name));
+        boolean isSecret = resource.type() == ConfigResource.Type.BROKER
+                && !name.startsWith(Team.KEY)
+                && sensitive(brokerKey(name));
         return isSecret && value != null ? "[hidden]" : withoutLogin(name, value);
     }
 

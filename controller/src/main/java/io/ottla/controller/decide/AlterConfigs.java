@@ -1,10 +1,10 @@
 package io.ottla.controller.decide;
 
-import io.ottla.controller.team.Team;
-import io.ottla.controller.team.TeamLedger;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.record.VersionedRecord;
+import io.ottla.controller.team.Team;
+import io.ottla.controller.team.TeamLedger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,8 +38,9 @@ public record AlterConfigs(Map<ConfigResource, Map<String, Optional<String>>> co
                     changes.putIfAbsent(key, Optional.empty());
                 }
             }
-            ConfigChange change =
-                    ConfigChange.of(resource, changes, input).checkedBy(input.policy(), resource, values.keySet()).admittedBy(teams, resource);
+            ConfigChange change = ConfigChange.of(resource, changes, input)
+                    .checkedBy(input.policy(), resource, values.keySet())
+                    .admittedBy(teams, resource);
             records.addAll(change.records());
             outcomes.put(resource, change.error());
         });

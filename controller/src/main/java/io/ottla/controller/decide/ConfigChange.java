@@ -1,12 +1,12 @@
 package io.ottla.controller.decide;
 
-import io.ottla.controller.team.Team;
-import io.ottla.controller.team.TeamLedger;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.record.VersionedRecord;
+import io.ottla.controller.team.Team;
+import io.ottla.controller.team.TeamLedger;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.record.metadata.ConfigRecord;
 import java.nio.charset.StandardCharsets;

@@ -1,12 +1,12 @@
 package io.ottla.controller.decide;
 
-import io.ottla.controller.team.TeamLedger;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.placement.PlacementException;
 import io.ottla.controller.record.VersionedRecord;
+import io.ottla.controller.team.TeamLedger;
 import io.ottla.storage.remote.Era;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.ottla.controller.decide;
 
-import io.ottla.controller.team.TeamLedger;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.record.VersionedRecord;
+import io.ottla.controller.team.TeamLedger;
 import io.ottla.storage.budget.Sender;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -172,8 +172,8 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, Optional
             DecisionInput input,
             Allowance allowance,
             List<VersionedRecord> records) {
-        Optional<ApiError> badName =
-                TopicNames.validateNew(topic.name(), input.image()).or(() -> taken.names().refusalOf(topic.name()));
+        Optional<ApiError> badName = TopicNames.validateNew(topic.name(), input.image())
+                .or(() -> taken.names().refusalOf(topic.name()));
         if (badName.isPresent()) {
             return new Failed(topic.name(), badName.get());
         }

@@ -1,9 +1,9 @@
 package io.ottla.controller.decide;
 
-import io.ottla.controller.team.TeamLedger;
 import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.record.VersionedRecord;
+import io.ottla.controller.team.TeamLedger;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

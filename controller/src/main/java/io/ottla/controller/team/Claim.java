@@ -1,6 +1,7 @@
 package io.ottla.controller.team;
 
 import java.math.BigInteger;
+
 /**
  * The room that some partitions may take.
  *
@@ -11,11 +12,15 @@ record Claim(long partitions, BigInteger bytes, long unboundedReplicas) {
     static final Claim NONE = new Claim(0, BigInteger.ZERO, 0);
 
     Claim plus(Claim other) {
-        return new Claim(partitions + other.partitions, bytes.add(other.bytes), unboundedReplicas + other.unboundedReplicas);
+        return new Claim(
+                partitions + other.partitions, bytes.add(other.bytes), unboundedReplicas + other.unboundedReplicas);
     }
 
     Claim minus(Claim other) {
-        return new Claim(partitions - other.partitions, bytes.subtract(other.bytes), unboundedReplicas - other.unboundedReplicas);
+        return new Claim(
+                partitions - other.partitions,
+                bytes.subtract(other.bytes),
+                unboundedReplicas - other.unboundedReplicas);
     }
 
     long bytesAsLong() {

@@ -1,14 +1,15 @@
 package io.ottla.controller.team;
 
-import java.math.BigInteger;
-import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.decide.ConfigRules;
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.controller.image.TopicImage;
+import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import io.ottla.controller.image.PartitionRegistration;
 import java.util.stream.Stream;
-import io.ottla.controller.image.TopicImage;
+
 /**
  * Works out the {@link Claim} of partitions from their topic's settings.
  *
@@ -36,7 +37,9 @@ final class Claims {
     /** Counts the replicas of a moving partition before or after its move, whichever are more: it may be cancelled. */
     static int replicasOf(PartitionRegistration partition) {
         return partition.replicas().size()
-                - Math.min(partition.addingReplicas().size(), partition.removingReplicas().size());
+                - Math.min(
+                        partition.addingReplicas().size(),
+                        partition.removingReplicas().size());
     }
 
     Claim of(TopicImage topic) {
@@ -44,7 +47,9 @@ final class Claims {
     }
 
     Claim of(TopicImage topic, Map<String, String> settings) {
-        long replicas = topic.partitions().values().stream().mapToLong(Claims::replicasOf).sum();
+        long replicas = topic.partitions().values().stream()
+                .mapToLong(Claims::replicasOf)
+                .sum();
         return of(topic.partitions().size(), replicas, settings);
     }
 

@@ -1,23 +1,25 @@
 package io.ottla.controller.team;
 
-import java.util.LinkedHashMap;
-import io.ottla.controller.image.ConfigResource;
+import io.ottla.broker.text.LogText;
 import io.ottla.broker.text.json.Json;
 import io.ottla.broker.text.json.JsonFields;
 import io.ottla.broker.text.json.JsonObject;
+import io.ottla.controller.decide.TopicNames;
+import io.ottla.controller.image.ConfigResource;
+import java.util.LinkedHashMap;
 import java.util.List;
-import io.ottla.broker.text.LogText;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import io.ottla.controller.decide.TopicNames;
+
 /**
  * The owner and the limits of the topics whose names begin with a prefix. An empty limit does not hold.
  *
  * @param maxBytes for all replicas together, once each has grown as far as its retention allows
  */
-public record Team(String prefix, String owner, OptionalInt maxPartitions, OptionalLong maxBytes, OptionalInt minReplicas) {
+public record Team(
+        String prefix, String owner, OptionalInt maxPartitions, OptionalLong maxBytes, OptionalInt minReplicas) {
     /** With a prefix after it, the key of a team among the settings of all brokers. */
     public static final String KEY = "ottla.team.";
 
@@ -36,8 +38,11 @@ public record Team(String prefix, String owner, OptionalInt maxPartitions, Optio
             throw new IllegalArgumentException("the prefix " + LogText.quoted(prefix)
                     + " must be the beginning of a topic's name, such as 'pay.', without wildcards");
         }
-        if (owner.isBlank() || owner.length() > OWNER_LENGTH_MAX || !LogText.printable(owner).equals(owner)) {
-            throw new IllegalArgumentException("the owner must be one line of 1 to " + OWNER_LENGTH_MAX + " characters");
+        if (owner.isBlank()
+                || owner.length() > OWNER_LENGTH_MAX
+                || !LogText.printable(owner).equals(owner)) {
+            throw new IllegalArgumentException(
+                    "the owner must be one line of 1 to " + OWNER_LENGTH_MAX + " characters");
         }
         if (maxPartitions.orElse(1) < 1 || maxBytes.orElse(1) < 1 || minReplicas.orElse(1) < 1) {
             throw new IllegalArgumentException("a limit must be 1 or more");
@@ -86,7 +91,9 @@ public record Team(String prefix, String owner, OptionalInt maxPartitions, Optio
     }
 
     private static OptionalInt count(JsonFields json, String name) {
-        return json.has(name) ? OptionalInt.of(Math.clamp(json.number(name), 0, Integer.MAX_VALUE)) : OptionalInt.empty();
+        return json.has(name)
+                ? OptionalInt.of(Math.clamp(json.number(name), 0, Integer.MAX_VALUE))
+                : OptionalInt.empty();
     }
 
     public String key() {

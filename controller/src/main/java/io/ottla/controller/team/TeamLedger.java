@@ -1,21 +1,22 @@
 package io.ottla.controller.team;
 
-import java.math.BigInteger;
+import io.ottla.broker.text.Words;
 import io.ottla.controller.decide.ApiError;
-import io.ottla.controller.image.ClusterImage;
-import io.ottla.wire.record.metadata.ConfigRecord;
-import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.decide.DecisionInput;
+import io.ottla.controller.decide.Reassignment;
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.ConfigResource;
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.controller.image.TopicImage;
+import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.record.metadata.ConfigRecord;
+import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.ottla.controller.image.PartitionRegistration;
-import io.ottla.controller.decide.Reassignment;
-import io.ottla.controller.image.TopicImage;
-import io.ottla.controller.record.VersionedRecord;
-import io.ottla.broker.text.Words;
+
 /**
  * Holds the changes of one command to the limits of teams. Each {@code admit} method returns a refusal, or else counts
  * the change for the rest of the command.
@@ -44,7 +45,8 @@ public final class TeamLedger {
     }
 
     /** Admits the partitions of a new topic, or further ones of an existing topic. They have equally many replicas. */
-    public Optional<ApiError> admitPartitions(String topic, Map<String, String> settings, List<PartitionRegistration> added) {
+    public Optional<ApiError> admitPartitions(
+            String topic, Map<String, String> settings, List<PartitionRegistration> added) {
         return teams.teamOf(topic).flatMap(team -> {
             int replicas = added.getFirst().replicas().size();
             Claim claim = claims.of(added.size(), (long) added.size() * replicas, settings);
@@ -65,7 +67,8 @@ public final class TeamLedger {
                     settings.compute(change.name(), (_, _) -> change.value());
                 }
             }
-            return admit(team, topic.name(), settings, claims.of(topic, settings).minus(claims.of(topic)));
+            return admit(
+                    team, topic.name(), settings, claims.of(topic, settings).minus(claims.of(topic)));
         });
     }
 
@@ -104,40 +107,51 @@ public final class TeamLedger {
         long used = useOf(team).partitions();
         return used + growth.partitions() <= max
                 ? Optional.empty()
-                : refusal(team, "at most " + Words.some(max, "partition") + ". The team has " + used
-                        + ", and the change would add " + growth.partitions() + ".");
+                : refusal(
+                        team,
+                        "at most " + Words.some(max, "partition") + ". The team has " + used
+                                + ", and the change would add " + growth.partitions() + ".");
     }
 
     private Optional<ApiError> refusalOfBytes(Team team, String topic, Map<String, String> settings, Claim growth) {
         // Any bound is less than none, although the topic's bytes count only from then on.
-        boolean grows = growth.unboundedReplicas() > 0 || (growth.unboundedReplicas() == 0 && growth.bytes().signum() > 0);
+        boolean grows = growth.unboundedReplicas() > 0
+                || (growth.unboundedReplicas() == 0 && growth.bytes().signum() > 0);
         if (team.maxBytes().isEmpty() || !grows) {
             return Optional.empty();
         }
         long max = team.maxBytes().getAsLong();
         Claim used = useOf(team);
-        String standing = "at most " + Words.size(max) + " at full retention. The team has " + Words.size(used.bytesAsLong());
+        String standing =
+                "at most " + Words.size(max) + " at full retention. The team has " + Words.size(used.bytesAsLong());
         if (growth.unboundedReplicas() > 0) {
-            return refusal(team, standing + ", and the topic " + topic + " could grow without end. "
-                    + (claims.deletes(settings)
-                            ? "Set its retention.bytes."
-                            : "Its cleanup.policy lacks delete, so it needs a prefix without a limit of bytes."));
+            return refusal(
+                    team,
+                    standing + ", and the topic " + topic + " could grow without end. "
+                            + (claims.deletes(settings)
+                                    ? "Set its retention.bytes."
+                                    : "Its cleanup.policy lacks delete, so it needs a prefix without a limit of bytes."));
         }
         return used.plus(growth).bytes().compareTo(BigInteger.valueOf(max)) <= 0
                 ? Optional.empty()
-                : refusal(team, standing + ", and the change would add " + Words.size(growth.bytesAsLong())
-                        + ". Each replica counts with retention.bytes plus segment.bytes.");
+                : refusal(
+                        team,
+                        standing + ", and the change would add " + Words.size(growth.bytesAsLong())
+                                + ". Each replica counts with retention.bytes plus segment.bytes.");
     }
 
     private Claim useOf(Team team) {
         return stored.computeIfAbsent(
                         team,
-                        _ -> teams.topicsOf(team, image.topics()).stream().map(claims::of).reduce(Claim.NONE, Claim::plus))
+                        _ -> teams.topicsOf(team, image.topics()).stream()
+                                .map(claims::of)
+                                .reduce(Claim.NONE, Claim::plus))
                 .plus(admitted.getOrDefault(team, Claim.NONE));
     }
 
     private static Optional<ApiError> refusal(Team team, String limitAndUse) {
         return Optional.of(new ApiError(
-                ErrorCode.POLICY_VIOLATION, REFUSAL + "'" + team.prefix() + "' of " + team.owner() + ": " + limitAndUse));
+                ErrorCode.POLICY_VIOLATION,
+                REFUSAL + "'" + team.prefix() + "' of " + team.owner() + ": " + limitAndUse));
     }
 }

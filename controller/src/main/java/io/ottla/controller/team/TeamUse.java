@@ -1,13 +1,14 @@
 package io.ottla.controller.team;
 
-import java.util.ArrayList;
-import io.ottla.controller.image.ClusterImage;
-import io.ottla.controller.decide.ConfigRules;
+import io.ottla.broker.text.Words;
 import io.ottla.broker.text.json.JsonFields;
 import io.ottla.broker.text.json.JsonObject;
-import java.util.List;
+import io.ottla.controller.decide.ConfigRules;
+import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.TopicImage;
-import io.ottla.broker.text.Words;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * The part of its limits that a team uses.
  *
@@ -27,7 +28,8 @@ public record TeamUse(int topics, long partitions, long bytes, int unboundedTopi
             all = all.plus(claim);
             unbounded += claim.unboundedReplicas() > 0 ? 1 : 0;
             boolean isBelowMin = topic.partitions().values().stream()
-                    .anyMatch(partition -> Claims.replicasOf(partition) < team.minReplicas().orElse(1));
+                    .anyMatch(partition ->
+                            Claims.replicasOf(partition) < team.minReplicas().orElse(1));
             belowMin += isBelowMin ? 1 : 0;
         }
         return new TeamUse(topics.size(), all.partitions(), all.bytesAsLong(), unbounded, belowMin);

@@ -1,20 +1,21 @@
 package io.ottla.controller.team;
 
+import io.ottla.controller.decide.SchemasTopic;
+import io.ottla.controller.decide.TopicNames;
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.LetterTopics;
+import io.ottla.controller.image.TopicImage;
+import io.ottla.controller.image.TopicsImage;
 import java.util.ArrayList;
 import java.util.Arrays;
-import io.ottla.controller.image.ClusterImage;
 import java.util.Collection;
 import java.util.Collections;
-import io.ottla.controller.image.LetterTopics;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
-import io.ottla.controller.decide.SchemasTopic;
 import java.util.SortedMap;
-import io.ottla.controller.image.TopicImage;
-import io.ottla.controller.decide.TopicNames;
-import io.ottla.controller.image.TopicsImage;
 import java.util.TreeMap;
+
 /**
  * Finds the team of a topic. A topic belongs to one team, that with the longest matching prefix: {@code payroll.jobs}
  * counts for {@code payroll.}, and not for {@code pay}. The brokers' own topics belong to no team. Immutable.
@@ -60,7 +61,8 @@ public record Teams(NavigableMap<String, Team> byPrefix) {
     public Optional<Team> responsibleFor(String topic) {
         return teamOf(topic)
                 .or(() -> LetterTopics.includes(topic)
-                        ? LetterTopics.sourceOf(topic, Collections.emptyNavigableSet()).flatMap(this::teamOf)
+                        ? LetterTopics.sourceOf(topic, Collections.emptyNavigableSet())
+                                .flatMap(this::teamOf)
                         : Optional.empty());
     }
 

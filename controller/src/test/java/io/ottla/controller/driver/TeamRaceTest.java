@@ -1,33 +1,33 @@
 package io.ottla.controller.driver;
 
-import io.ottla.controller.decide.ApiError;
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ottla.controller.CommandReply;
-import io.ottla.controller.image.ConfigResource;
-import java.util.function.Consumer;
+import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.CreatePartitions;
 import io.ottla.controller.decide.CreateTopics;
-import io.ottla.wire.api.ErrorCode;
-import java.util.HashSet;
-import java.io.IOException;
 import io.ottla.controller.decide.IncrementalAlterConfigs;
-import java.util.stream.IntStream;
+import io.ottla.controller.image.ConfigResource;
+import io.ottla.controller.image.TopicImage;
+import io.ottla.controller.image.TopicsImage;
+import io.ottla.controller.team.Team;
+import io.ottla.controller.team.TeamLedger;
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
+import io.ottla.wire.api.ErrorCode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import io.ottla.testkit.Seeded;
 import java.util.Set;
-import io.ottla.controller.team.Team;
-import io.ottla.controller.team.TeamLedger;
-import io.ottla.controller.image.TopicImage;
-import io.ottla.controller.image.TopicsImage;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.ottla.testkit.Seeds;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -50,7 +50,9 @@ final class TeamRaceTest {
 
         assertThat(refusals.sum()).as("requests that met the limit").isPositive();
         if (seeds.areMany()) {
-            assertThat(doubts.sum()).as("changes that were made, although their controller could not tell so").isPositive();
+            assertThat(doubts.sum())
+                    .as("changes that were made, although their controller could not tell so")
+                    .isPositive();
         }
     }
 
@@ -72,7 +74,8 @@ final class TeamRaceTest {
 
         void run() throws IOException {
             simulation.heal();
-            Map<String, IncrementalAlterConfigs.Change> team = Map.of(TEAM.key(), new IncrementalAlterConfigs.Set(TEAM.value()));
+            Map<String, IncrementalAlterConfigs.Change> team =
+                    Map.of(TEAM.key(), new IncrementalAlterConfigs.Set(TEAM.value()));
             simulation.call(new IncrementalAlterConfigs(Map.of(ConfigResource.CLUSTER_DEFAULT, team), false));
             simulation.call(Harness.topic("pay.grown", 1));
             int leader = simulation.leader().id();
@@ -138,19 +141,28 @@ final class TeamRaceTest {
             Set<String> present = topics.byName().keySet();
             assertThat(present).containsAll(created).noneMatch(refused::contains);
             assertThat(topics.topic("pay.grown").partitions().size()).isGreaterThanOrEqualTo(grownTo);
-            doubts.add(asked.stream().filter(name -> present.contains(name) && !created.contains(name)).count());
+            doubts.add(asked.stream()
+                    .filter(name -> present.contains(name) && !created.contains(name))
+                    .count());
 
             // Requests that were lost with a controller hold no part of the limit.
             int left = LIMIT - useAt(simulation.leader());
             if (left > 0) {
-                assertThat(simulation.call(Harness.topic("pay.rest", left)).reply).singleElement().isInstanceOf(CreateTopics.Created.class);
+                assertThat(simulation.call(Harness.topic("pay.rest", left)).reply)
+                        .singleElement()
+                        .isInstanceOf(CreateTopics.Created.class);
             }
-            assertThat(simulation.call(Harness.topic("pay.more", 1)).reply).singleElement().isInstanceOf(CreateTopics.Failed.class);
+            assertThat(simulation.call(Harness.topic("pay.more", 1)).reply)
+                    .singleElement()
+                    .isInstanceOf(CreateTopics.Failed.class);
             assertThat(useAt(simulation.leader())).isEqualTo(LIMIT);
         }
 
         private List<SimulatedController> running() {
-            return IntStream.rangeClosed(1, VOTERS).mapToObj(simulation::node).filter(SimulatedController::isUp).toList();
+            return IntStream.rangeClosed(1, VOTERS)
+                    .mapToObj(simulation::node)
+                    .filter(SimulatedController::isUp)
+                    .toList();
         }
     }
 

@@ -1,16 +1,16 @@
 package io.ottla.controller.team;
 
-import io.ottla.controller.image.ConfigResource;
-import io.ottla.controller.decide.IncrementalAlterConfigs;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import static io.ottla.controller.team.TeamCluster.MIB;
 import static io.ottla.controller.team.TeamCluster.assertRefused;
 import static io.ottla.controller.team.TeamCluster.sized;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.controller.decide.IncrementalAlterConfigs;
+import io.ottla.controller.image.ConfigResource;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The limit of bytes at full retention. The team may have 100 MiB. */
@@ -25,7 +25,9 @@ final class ByteLimitTest {
     void eachReplicaCountsWithItsRetentionAndOneSegment() {
         assertThat(teams.create("pay.a", 2, 3, sized(10))).isEmpty();
 
-        assertRefused(teams.create("pay.b", 1, 1, sized(41)), "at most 100 MiB at full retention. The team has 60 MiB, and the change would add 41 MiB.");
+        assertRefused(
+                teams.create("pay.b", 1, 1, sized(41)),
+                "at most 100 MiB at full retention. The team has 60 MiB, and the change would add 41 MiB.");
         assertRefused(teams.grow("pay.a", 4), "would add 60 MiB");
         assertRefused(teams.configure("pay.a", "segment.bytes", Long.toString(8 * MIB)), "would add 42 MiB");
         assertRefused(teams.configure("pay.a", "segment.bytes", null), "The team has 60 MiB");
@@ -35,7 +37,9 @@ final class ByteLimitTest {
 
     @Test
     void noChangeLetsATopicGrowWithoutEnd() {
-        assertRefused(teams.create("pay.a", 1, 1, Map.of("retention.ms", "1000")), "pay.a could grow without end. Set its retention.bytes.");
+        assertRefused(
+                teams.create("pay.a", 1, 1, Map.of("retention.ms", "1000")),
+                "pay.a could grow without end. Set its retention.bytes.");
         assertThat(teams.create("pay.a", 1, 1, sized(10))).isEmpty();
 
         assertRefused(teams.configure("pay.a", "retention.bytes", "-1"), "without end");
@@ -43,7 +47,8 @@ final class ByteLimitTest {
         assertRefused(teams.replaceSettings(ConfigResource.topic("pay.a"), Map.of()), "without end");
         assertRefused(teams.configure("pay.a", "cleanup.policy", "compact"), "lacks delete");
         assertRefused(teams.configure("pay.a", "cleanup.policy", ""), "lacks delete");
-        assertThat(teams.configure("pay.a", "cleanup.policy", "compact, delete")).isEmpty();
+        assertThat(teams.configure("pay.a", "cleanup.policy", "compact, delete"))
+                .isEmpty();
         assertThat(teams.configure("pay.a", "retention.ms", "-1")).isEmpty();
     }
 
@@ -51,7 +56,8 @@ final class ByteLimitTest {
     void aLongerPrefixMakesRoomForCompactedTopics() {
         teams.declare("pay.state.", "\"maxPartitions\":4");
 
-        assertThat(teams.create("pay.state.a", 4, 1, Map.of("cleanup.policy", "compact"))).isEmpty();
+        assertThat(teams.create("pay.state.a", 4, 1, Map.of("cleanup.policy", "compact")))
+                .isEmpty();
     }
 
     @Test
@@ -65,18 +71,27 @@ final class ByteLimitTest {
     @Test
     void aHugeRetentionDoesNotOverflow() {
         assertRefused(teams.create("pay.a", 2, 2, Map.of("retention.bytes", Long.toString(1L << 62))), "would add");
-        assertRefused(teams.create("pay.a", 1, 1, Map.of("retention.bytes", Long.toString(Long.MAX_VALUE))), "would add");
+        assertRefused(
+                teams.create("pay.a", 1, 1, Map.of("retention.bytes", Long.toString(Long.MAX_VALUE))), "would add");
     }
 
     @Test
     void theSettingsOfOneRequestCountTogether() {
         Map<ConfigResource, Map<String, IncrementalAlterConfigs.Change>> changes = new LinkedHashMap<>();
-        Map.of("pay.a", 10, "pay.b", 10, "pay.c", 10, "pay.d", 60).forEach((name, mib) -> teams.create(name, 1, 1, sized(mib)));
-        new TreeMap<>(Map.of("pay.a", 20, "pay.b", 11, "pay.c", 5)).forEach((name, mib) -> changes.put(
-                ConfigResource.topic(name),
-                Map.of("retention.bytes", new IncrementalAlterConfigs.Set(sized(mib).get("retention.bytes")))));
+        Map.of("pay.a", 10, "pay.b", 10, "pay.c", 10, "pay.d", 60)
+                .forEach((name, mib) -> teams.create(name, 1, 1, sized(mib)));
+        new TreeMap<>(Map.of("pay.a", 20, "pay.b", 11, "pay.c", 5))
+                .forEach((name, mib) -> changes.put(
+                        ConfigResource.topic(name),
+                        Map.of(
+                                "retention.bytes",
+                                new IncrementalAlterConfigs.Set(sized(mib).get("retention.bytes")))));
 
-        assertThat(teams.cluster.accept(new IncrementalAlterConfigs(changes, false)).values()).map(Optional::isPresent).containsExactly(false, true, false);
+        assertThat(teams.cluster
+                        .accept(new IncrementalAlterConfigs(changes, false))
+                        .values())
+                .map(Optional::isPresent)
+                .containsExactly(false, true, false);
         assertThat(teams.useOf("pay.").bytes()).isEqualTo(95 * MIB);
     }
 

@@ -1,16 +1,16 @@
 package io.ottla.controller.team;
 
-import io.ottla.controller.decide.CreatePartitions;
-import io.ottla.controller.decide.CreateTopics;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import io.ottla.controller.decide.RestoreTopic;
-import io.ottla.wire.io.Uuid;
 import static io.ottla.controller.team.TeamCluster.assertRefused;
 import static io.ottla.controller.team.TeamCluster.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.controller.decide.CreatePartitions;
+import io.ottla.controller.decide.CreateTopics;
+import io.ottla.controller.decide.RestoreTopic;
+import io.ottla.wire.io.Uuid;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The limits of partitions and of replicas. */
@@ -35,14 +35,21 @@ final class PartitionLimitTest {
     @Test
     void theTopicsOfOneRequestCountTogetherAlsoIfItOnlyValidates() {
         teams.declare("pay.", "\"maxPartitions\":10");
-        var topics = List.of(topic("pay.a", 6, 1, Map.of()), topic("pay.b", 6, 1, Map.of()), topic("pay.c", 2, 1, Map.of()));
+        var topics =
+                List.of(topic("pay.a", 6, 1, Map.of()), topic("pay.b", 6, 1, Map.of()), topic("pay.c", 2, 1, Map.of()));
 
         for (boolean validateOnly : List.of(true, false)) {
-            assertThat(teams.errorsOf(new CreateTopics(topics, validateOnly))).map(Optional::isPresent).containsExactly(false, true, false);
+            assertThat(teams.errorsOf(new CreateTopics(topics, validateOnly)))
+                    .map(Optional::isPresent)
+                    .containsExactly(false, true, false);
             assertThat(teams.useOf("pay.").partitions()).isEqualTo(validateOnly ? 0 : 8);
         }
-        var growths = List.of(new CreatePartitions.Growth("pay.a", 8, Optional.empty()), new CreatePartitions.Growth("pay.c", 3, Optional.empty()));
-        assertThat(teams.cluster.accept(new CreatePartitions(growths, true))).map(outcome -> outcome.error().isPresent()).containsExactly(false, true);
+        var growths = List.of(
+                new CreatePartitions.Growth("pay.a", 8, Optional.empty()),
+                new CreatePartitions.Growth("pay.c", 3, Optional.empty()));
+        assertThat(teams.cluster.accept(new CreatePartitions(growths, true)))
+                .map(outcome -> outcome.error().isPresent())
+                .containsExactly(false, true);
     }
 
     @Test
@@ -50,7 +57,10 @@ final class PartitionLimitTest {
         teams.declare("pay.", "\"maxPartitions\":10");
         var origin = new RestoreTopic.Origin(new Uuid(7, 7), 0, 0);
 
-        assertRefused(teams.errorsOf(new RestoreTopic(topic("pay.a", 11, 1, Map.of()), origin, false)).getFirst(), "would add 11");
+        assertRefused(
+                teams.errorsOf(new RestoreTopic(topic("pay.a", 11, 1, Map.of()), origin, false))
+                        .getFirst(),
+                "would add 11");
         assertThat(teams.cluster.lastRecords()).isEmpty();
     }
 
@@ -59,13 +69,15 @@ final class PartitionLimitTest {
         teams.create("pay.a", 20, 1, Map.of());
         teams.create("pay.b", 2, 1, Map.of());
         teams.declare("pay.", "\"maxPartitions\":10,\"maxBytes\":1,\"minReplicas\":3");
-        assertThat(teams.useOf("pay.").excesses(Teams.in(teams.cluster.image()).byPrefix().get("pay.")))
+        assertThat(teams.useOf("pay.")
+                        .excesses(Teams.in(teams.cluster.image()).byPrefix().get("pay.")))
                 .containsExactly("too many partitions", "2 topics of unbounded size", "2 topics with too few replicas");
 
         assertThat(teams.configure("pay.a", "retention.ms", "1000")).isEmpty();
         assertThat(teams.configure("pay.a", "retention.bytes", "2000")).isEmpty();
         assertThat(teams.configure("pay.a", "retention.bytes", "1000")).isEmpty();
-        assertThat(teams.move("pay.b", 1 + teams.cluster.partition("pay.b", 0).leader() % 3)).isEmpty();
+        assertThat(teams.move("pay.b", 1 + teams.cluster.partition("pay.b", 0).leader() % 3))
+                .isEmpty();
         assertRefused(teams.configure("pay.a", "retention.bytes", "1001"), "at full retention");
     }
 
@@ -97,7 +109,8 @@ final class PartitionLimitTest {
     void theTopicsOfBrokersBelongToNoTeam() {
         teams.declare("_", "\"maxPartitions\":1,\"minReplicas\":3");
 
-        assertThat(teams.create("__consumer_offsets", 50, 1, Map.of("cleanup.policy", "compact"))).isEmpty();
+        assertThat(teams.create("__consumer_offsets", 50, 1, Map.of("cleanup.policy", "compact")))
+                .isEmpty();
         assertThat(teams.useOf("_").topics()).isZero();
     }
 }

@@ -1,18 +1,18 @@
 package io.ottla.controller.team;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ottla.controller.decide.ApiError;
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ErrorCode;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,7 +33,8 @@ final class StoredTeamsTest {
         ''   | {"owner":"a"}                       | the beginning of a topic
         """)
     void aWrongValueIsRefused(String prefix, String value, String reason) {
-        ApiError error = teams.configure(ConfigResource.CLUSTER_DEFAULT, Team.KEY + prefix, value).orElseThrow();
+        ApiError error = teams.configure(ConfigResource.CLUSTER_DEFAULT, Team.KEY + prefix, value)
+                .orElseThrow();
 
         assertThat(error.code()).isEqualTo(ErrorCode.INVALID_CONFIG);
         assertThat(error.message()).contains(reason);
@@ -41,22 +42,26 @@ final class StoredTeamsTest {
 
     @Test
     void aSingleBrokerHasNoTeams() {
-        assertThat(teams.configure(ConfigResource.broker(1), Team.KEY + "pay.", "{\"owner\":\"a\"}")).isPresent();
+        assertThat(teams.configure(ConfigResource.broker(1), Team.KEY + "pay.", "{\"owner\":\"a\"}"))
+                .isPresent();
     }
 
     @Test
     void aToolThatReplacesAllSettingsLeavesTheTeams() {
         teams.declare("pay.", "");
 
-        assertThat(teams.replaceSettings(ConfigResource.CLUSTER_DEFAULT, Map.of())).isEmpty();
+        assertThat(teams.replaceSettings(ConfigResource.CLUSTER_DEFAULT, Map.of()))
+                .isEmpty();
         assertThat(Teams.in(teams.cluster.image()).ownerOf("pay.a")).contains("payments");
-        assertThat(teams.configure(ConfigResource.CLUSTER_DEFAULT, Team.KEY + "pay.", null)).isEmpty();
+        assertThat(teams.configure(ConfigResource.CLUSTER_DEFAULT, Team.KEY + "pay.", null))
+                .isEmpty();
         assertThat(Teams.in(teams.cluster.image())).isSameAs(Teams.NONE);
     }
 
     @Test
     void aLaterReleaseMayAddFields() {
-        assertThat(Team.ofSetting(Team.KEY + "pay.", "{\"owner\":\"a\",\"maxTopics\":3}")).contains(owner("pay.", "a"));
+        assertThat(Team.ofSetting(Team.KEY + "pay.", "{\"owner\":\"a\",\"maxTopics\":3}"))
+                .contains(owner("pay.", "a"));
     }
 
     @Test
@@ -74,13 +79,19 @@ final class StoredTeamsTest {
             List<String> prefixes = Stream.generate(() -> name(random)).limit(8).toList();
             String topic = name(random);
 
-            assertThat(Teams.of(prefixes.stream().map(prefix -> owner(prefix, prefix)).toList()).ownerOf(topic))
-                    .isEqualTo(prefixes.stream().filter(topic::startsWith).max(Comparator.comparing(String::length)));
+            assertThat(Teams.of(prefixes.stream()
+                                    .map(prefix -> owner(prefix, prefix))
+                                    .toList())
+                            .ownerOf(topic))
+                    .isEqualTo(
+                            prefixes.stream().filter(topic::startsWith).max(Comparator.comparingInt(String::length)));
         }
     }
 
     private static String name(Random random) {
-        return random.ints(1 + random.nextInt(4), 'a', 'd').mapToObj(Character::toString).collect(Collectors.joining());
+        return random.ints(1 + random.nextInt(4), 'a', 'd')
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining());
     }
 
     private static Team owner(String prefix, String owner) {

@@ -1,22 +1,22 @@
 package io.ottla.broker.cli;
 
-import io.ottla.broker.peer.client.BrokerCalls;
-import io.ottla.wire.api.ErrorCode;
-import io.ottla.testkit.FreePorts;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import io.ottla.wire.message.MetadataRequest;
-import io.ottla.wire.message.MetadataResponse;
-import io.ottla.broker.Ottla;
-import io.ottla.broker.config.Settings;
 import static io.ottla.broker.provision.Resources.AUTHORIZER;
 import static io.ottla.broker.provision.Resources.team;
 import static io.ottla.broker.provision.Resources.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.Ottla;
+import io.ottla.broker.config.Settings;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.testkit.FreePorts;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.MetadataRequest;
+import io.ottla.wire.message.MetadataResponse;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +42,9 @@ class TeamCommandsTest {
     static void start() {
         broker = Ottla.start(Settings.builder()
                 .temporaryData()
-                .set("listeners", "PLAINTEXT://localhost:" + PORTS.getFirst() + ",SASL_PLAINTEXT://localhost:" + PORTS.getLast())
+                .set(
+                        "listeners",
+                        "PLAINTEXT://localhost:" + PORTS.getFirst() + ",SASL_PLAINTEXT://localhost:" + PORTS.getLast())
                 .set("sasl.enabled.mechanisms", "PLAIN")
                 .set("listener.name.sasl_plaintext.plain.sasl.jaas.config", MODULE + "user_ann=secret user_bob=secret;")
                 .set("authorizer.class.name", AUTHORIZER)
@@ -58,19 +60,27 @@ class TeamCommandsTest {
     private static ShortFormUser loggedIn(String user) throws IOException {
         Path file = Files.write(
                 folder.resolve(user),
-                List.of("security.protocol=SASL_PLAINTEXT", "sasl.mechanism=PLAIN", "sasl.jaas.config=" + MODULE + "username=" + user + " password=secret;"));
-        return new ShortFormUser(List.of("--bootstrap-server=localhost:" + PORTS.getLast(), "--command-config=" + file));
+                List.of(
+                        "security.protocol=SASL_PLAINTEXT",
+                        "sasl.mechanism=PLAIN",
+                        "sasl.jaas.config=" + MODULE + "username=" + user + " password=secret;"));
+        return new ShortFormUser(
+                List.of("--bootstrap-server=localhost:" + PORTS.getLast(), "--command-config=" + file));
     }
 
     @Test
     void aTeamMeetsItsLimitSeesItsOwnUseAndCannotChangeTheLimit() throws IOException {
-        DECLARER.applyWith(0, team("payments", "topicPrefix: pay., maxPartitions: 4") + team("staff", "topicPrefix: hr."));
+        DECLARER.applyWith(
+                0, team("payments", "topicPrefix: pay., maxPartitions: 4") + team("staff", "topicPrefix: hr."));
         ADMIN.run(0, "acls grant ann --manage pay.*");
         ShortFormUser ann = loggedIn("ann");
 
         ann.run(0, "topics create pay.a --partitions 3");
-        assertThat(ann.run(1, "topics create pay.b --partitions 2")).contains("at most 4 partitions. The team has 3, and the change would add 2.");
-        assertThat(ann.run(0, "teams list")).containsPattern("pay. +payments +1 +3 of 4 +unbounded +- +within limits").doesNotContain("staff");
+        assertThat(ann.run(1, "topics create pay.b --partitions 2"))
+                .contains("at most 4 partitions. The team has 3, and the change would add 2.");
+        assertThat(ann.run(0, "teams list"))
+                .containsPattern("pay. +payments +1 +3 of 4 +unbounded +- +within limits")
+                .doesNotContain("staff");
         assertThat(ann.run(1, "teams delete pay.")).contains("you lack AlterConfigs on the cluster");
         assertThat(ann.run(1, "teams delete hr.")).contains("you see no team");
 
@@ -78,7 +88,8 @@ class TeamCommandsTest {
         assertThat(loggedIn("bob").run(0, "teams list --json").strip()).isEqualTo("{\"teams\":[],\"complete\":false}");
 
         ADMIN.run(0, "teams delete pay. --dry-run");
-        assertThat(DECLARER.export().out()).contains("kind: KafkaTeam", "topicPrefix: pay.\n  owner: payments\n  maxPartitions: 4\n");
+        assertThat(DECLARER.export().out())
+                .contains("kind: KafkaTeam", "topicPrefix: pay.\n  owner: payments\n  maxPartitions: 4\n");
         ADMIN.run(0, "teams delete pay.");
         ann.run(0, "topics create pay.b --partitions 2");
     }
@@ -89,7 +100,8 @@ class TeamCommandsTest {
         String topic = topic("shop.a", "partitions: 2");
 
         assertThat(DECLARER.applyWith(1, topic)).contains("at most 1 partition.", "Nothing was changed.");
-        assertThat(DECLARER.applyWith(0, topic + team("shop", "topicPrefix: shop., maxPartitions: 2"))).contains("Made 2 changes");
+        assertThat(DECLARER.applyWith(0, topic + team("shop", "topicPrefix: shop., maxPartitions: 2")))
+                .contains("Made 2 changes");
     }
 
     @Test
@@ -99,7 +111,8 @@ class TeamCommandsTest {
                 .topics(List.of(new MetadataRequest.MetadataRequestTopic().name("log.a")))
                 .allowAutoTopicCreation(true);
 
-        MetadataResponse answer = DECLARER.ask(brokers -> brokers.ask(BrokerCalls.ANY, request, MetadataResponse.class));
+        MetadataResponse answer =
+                DECLARER.ask(brokers -> brokers.ask(BrokerCalls.ANY, request, MetadataResponse.class));
 
         assertThat(answer.topics().getFirst().errorCode()).isEqualTo(ErrorCode.POLICY_VIOLATION.code());
     }
@@ -108,12 +121,19 @@ class TeamCommandsTest {
     void aStartAddsATeamAndSurvivesItsRefusal() throws IOException {
         Path file = Files.writeString(
                 folder.resolve("web.yaml"),
-                team("web", "topicPrefix: web., maxPartitions: 2") + topic("web.a", "partitions: 2") + topic("web.b", "partitions: 1"));
-        Settings settings = Settings.builder().listen("localhost", 0).data(folder.resolve("data")).set("ottla.provision.files", file.toString()).build();
+                team("web", "topicPrefix: web., maxPartitions: 2")
+                        + topic("web.a", "partitions: 2")
+                        + topic("web.b", "partitions: 1"));
+        Settings settings = Settings.builder()
+                .listen("localhost", 0)
+                .data(folder.resolve("data"))
+                .set("ottla.provision.files", file.toString())
+                .build();
 
         for (int start = 0; start < 2; start++) {
             try (Ottla node = Ottla.start(settings)) {
-                assertThat(ShortFormUser.at(node.endpoints().getFirst()).run(0, "teams list")).contains("2 of 2");
+                assertThat(ShortFormUser.at(node.endpoints().getFirst()).run(0, "teams list"))
+                        .contains("2 of 2");
             }
         }
     }
@@ -121,14 +141,18 @@ class TeamCommandsTest {
     @Test
     void aRestoreBringsBackATeamThatIsOverItsLimit() {
         Path backup = folder.resolve("backup");
-        try (BackupSite old = new BackupSite(backup, Map.of()); BackupSite fresh = new BackupSite(backup, Map.of())) {
+        try (BackupSite old = new BackupSite(backup, Map.of());
+                BackupSite fresh = new BackupSite(backup, Map.of())) {
             DeclaringUser.at(old.site.broker).applyWith(0, topic("pay.a", "partitions: 3"));
             DeclaringUser.at(old.site.broker).applyWith(0, team("payments", "topicPrefix: pay., maxPartitions: 2"));
             old.succeed("create");
 
-            assertThat(fresh.succeed("restore", "--dry-run")).contains("The point has 1 team, which only --quotas restores.");
+            assertThat(fresh.succeed("restore", "--dry-run"))
+                    .contains("The point has 1 team, which only --quotas restores.");
             assertThat(fresh.succeed("restore", "--quotas")).contains("Restored 1 team.");
-            assertThat(ShortFormUser.at(fresh.site.broker.endpoints().getFirst()).run(0, "teams list")).contains("3 of 2", "too many partitions");
+            assertThat(ShortFormUser.at(fresh.site.broker.endpoints().getFirst())
+                            .run(0, "teams list"))
+                    .contains("3 of 2", "too many partitions");
         }
     }
 }

@@ -1,10 +1,10 @@
 package io.ottla.broker.node;
 
-import io.ottla.broker.api.discovery.TeamsQuestion;
 import io.ottla.broker.api.ResponseCosts;
 import io.ottla.broker.api.discovery.DiscoveryHandlers;
 import io.ottla.broker.api.discovery.GiveUpQuestion;
 import io.ottla.broker.api.discovery.OwnQuestion;
+import io.ottla.broker.api.discovery.TeamsQuestion;
 import io.ottla.broker.api.quorum.QuorumHandlers;
 import io.ottla.broker.control.membership.Membership;
 import io.ottla.broker.control.membership.RegisteredDirs;
@@ -159,7 +159,11 @@ final class BrokerRole implements Broker {
         handlers.tellOfStop(clock::isAfterStop);
         handlers.addDiscovery(network.nodeAddresses());
         handlers.add(DiscoveryHandlers.ofCluster(
-                cluster.controller()::image, network.nodeAddresses(), faults::signs, stalls.notices(), questions(cluster)));
+                cluster.controller()::image,
+                network.nodeAddresses(),
+                faults::signs,
+                stalls.notices(),
+                questions(cluster)));
         parts.forEach(part -> handlers.add(part.handlers(cluster)));
         handlers.add(quorum.map(QuorumEndpoint::voterHandlers)
                 .orElseGet(() -> QuorumHandlers.forLoneVoter(cluster.controller())));
@@ -171,7 +175,8 @@ final class BrokerRole implements Broker {
     private List<OwnQuestion> questions(ControllerAccess cluster) {
         List<OwnQuestion> questions = new ArrayList<>();
         questions.add(new GiveUpQuestion(repair::repairs));
-        questions.add(new TeamsQuestion(cluster.controller()::image, node.settings().configs(), node.id()));
+        questions.add(
+                new TeamsQuestion(cluster.controller()::image, node.settings().configs(), node.id()));
         questions.addAll(node.hooks().questions());
         return List.copyOf(questions);
     }

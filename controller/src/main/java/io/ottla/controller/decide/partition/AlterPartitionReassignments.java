@@ -1,6 +1,5 @@
 package io.ottla.controller.decide.partition;
 
-import io.ottla.controller.team.TeamLedger;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.Decision;
@@ -14,6 +13,7 @@ import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.controller.image.TopicImage;
+import io.ottla.controller.team.TeamLedger;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,7 +107,8 @@ public record AlterPartitionReassignments(List<Target> targets, boolean allowRep
         return Optional.empty();
     }
 
-    private Optional<ApiError> begin(TopicImage topic, Target target, DecisionInput input, TeamLedger teams, PartitionUpdates updates) {
+    private Optional<ApiError> begin(
+            TopicImage topic, Target target, DecisionInput input, TeamLedger teams, PartitionUpdates updates) {
         PartitionRegistration partition = topic.partition(target.partition());
         List<Integer> wanted = target.replicas().orElseThrow();
         Optional<ApiError> invalid =

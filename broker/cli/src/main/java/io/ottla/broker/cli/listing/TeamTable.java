@@ -1,19 +1,21 @@
 package io.ottla.broker.cli.listing;
 
+import io.ottla.broker.peer.client.TeamReport;
+import io.ottla.broker.text.Words;
 import io.ottla.broker.text.terminal.Colour;
-import java.util.List;
-import java.util.Optional;
 import io.ottla.broker.text.terminal.Table;
 import io.ottla.controller.team.Team;
-import io.ottla.broker.peer.client.TeamReport;
 import io.ottla.controller.team.TeamUse;
-import io.ottla.broker.text.Words;
+import java.util.List;
+import java.util.Optional;
+
 /** The output of {@code ottla teams list}. */
 public final class TeamTable {
     private TeamTable() {}
 
     public static Table of(TeamReport report) {
-        Table table = new Table("PREFIX", "OWNER", "TOPICS", "PARTITIONS", "AT FULL RETENTION", "MIN REPLICAS", "STATE");
+        Table table =
+                new Table("PREFIX", "OWNER", "TOPICS", "PARTITIONS", "AT FULL RETENTION", "MIN REPLICAS", "STATE");
         for (Team team : report.teams()) {
             TeamUse use = report.uses().get(team.prefix());
             List<String> excesses = use.excesses(team);
@@ -23,7 +25,10 @@ public final class TeamTable {
                             team.prefix(),
                             team.owner(),
                             use.topics(),
-                            use.partitions() + (team.maxPartitions().isPresent() ? " of " + team.maxPartitions().getAsInt() : ""),
+                            use.partitions()
+                                    + (team.maxPartitions().isPresent()
+                                            ? " of " + team.maxPartitions().getAsInt()
+                                            : ""),
                             bytesOf(team, use),
                             TopicTables.known(team.minReplicas().orElse(-1)),
                             excesses.isEmpty() ? "within limits" : String.join(", ", excesses)));
@@ -42,6 +47,8 @@ public final class TeamTable {
         if (!report.isComplete()) {
             return List.of("Note: a team is shown only if you may describe its prefix and all its topics.");
         }
-        return report.teams().isEmpty() ? List.of("There are no teams. 'ottla apply' adds them, from a KafkaTeam.") : List.of();
+        return report.teams().isEmpty()
+                ? List.of("There are no teams. 'ottla apply' adds them, from a KafkaTeam.")
+                : List.of();
     }
 }

@@ -1,7 +1,5 @@
 package io.ottla.broker.console;
 
-import io.ottla.broker.peer.client.TeamReport;
-import io.ottla.controller.team.Teams;
 import io.ottla.broker.console.access.AccessPages;
 import io.ottla.broker.console.access.OwnAuthorizer;
 import io.ottla.broker.console.action.Actions;
@@ -29,12 +27,14 @@ import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
+import io.ottla.broker.peer.client.TeamReport;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.status.hot.HotFinder;
 import io.ottla.broker.status.hot.HotJson;
 import io.ottla.broker.status.hot.HotReport;
 import io.ottla.broker.status.lag.OwnQueues;
 import io.ottla.broker.text.json.JsonObject;
+import io.ottla.controller.team.Teams;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -188,11 +188,7 @@ final class Api {
         String address = WITHOUT_PARAMETERS.contains(route.kind()) ? route.kind() + "/" + name : path + "?" + rawQuery;
         return switch (route.kind()) {
             case "now" -> startPage.render(watch.viewUnless(findings.isDiskHanging()), address);
-            case "me" ->
-                alone(() -> authorizer.rightsOf(home, query, clockMs.getAsLong()))
-                        .put("hasTraffic", history.hasTraffic())
-                        .put("hasTeams", !teams.get().all().isEmpty())
-                        .toBytes();
+            case "me" -> me(query).toBytes();
             case "topics" -> computed(watch.view(), address, view -> Pages.topics(view, query, findings::isTiered));
             case "topics/NAME" -> topicPage(address, name, schemas);
             case "topics/NAME/settings" -> settings(address, Configured.topic(name), query);
@@ -229,7 +225,11 @@ final class Api {
             case "quotas" -> asked(address, client -> new AccessPages(client, authorizer).quotas(query));
             case "users" -> asked(address, client -> new AccessPages(client, authorizer).users(query));
             case "users/NAME" -> asked(address, client -> new AccessPages(client, authorizer).user(name, query));
-            case "teams" -> asked(address, client -> TeamReport.require(client, TeamReport.Detail.USE).toJson());
+            case "teams" ->
+                asked(
+                        address,
+                        client -> TeamReport.require(client, TeamReport.Detail.USE)
+                                .toJson());
             case "cluster" -> cluster(address);
             case "history" -> shared.get(address, history(query)::cluster);
             case "topics/NAME/history" -> history(query).topic(name).toBytes();
@@ -238,6 +238,12 @@ final class Api {
             case "traffic" -> shared.get(address, () -> traffic().list());
             default -> throw Refusal.notFound("there is no such page");
         };
+    }
+
+    private JsonObject me(Query query) throws IOException, Refusal {
+        return alone(() -> authorizer.rightsOf(home, query, clockMs.getAsLong()))
+                .put("hasTraffic", history.hasTraffic())
+                .put("hasTeams", !teams.get().all().isEmpty());
     }
 
     private HistoryPages history(Query query) throws Refusal {

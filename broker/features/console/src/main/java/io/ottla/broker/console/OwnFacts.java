@@ -1,12 +1,12 @@
 package io.ottla.broker.console;
 
-import io.ottla.controller.team.Teams;
 import io.ottla.broker.console.access.OwnAuthorizer;
 import io.ottla.broker.console.action.Declarations;
 import io.ottla.broker.console.history.Recorder;
 import io.ottla.broker.console.schema.OwnRegistry;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.status.lag.OwnQueues;
+import io.ottla.controller.team.Teams;
 import java.util.Optional;
 import java.util.function.Supplier;
 

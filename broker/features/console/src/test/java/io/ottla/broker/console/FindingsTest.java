@@ -1,6 +1,5 @@
 package io.ottla.broker.console;
 
-import io.ottla.controller.team.Teams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.sign.Sign;
@@ -19,6 +18,7 @@ import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.status.Level;
 import io.ottla.broker.status.lag.OwnQueues;
 import io.ottla.broker.status.rule.Facts;
+import io.ottla.controller.team.Teams;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.budget.StateKind;

@@ -1,9 +1,5 @@
 package io.ottla.broker.provision;
 
-import java.util.Collections;
-import io.ottla.broker.provision.plan.Plan;
-import java.util.function.Predicate;
-import io.ottla.controller.team.TeamLedger;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
@@ -16,15 +12,18 @@ import io.ottla.broker.provision.plan.Change;
 import io.ottla.broker.provision.plan.Change.Stage;
 import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.provision.plan.Edit;
+import io.ottla.broker.provision.plan.Plan;
 import io.ottla.broker.provision.plan.Problem;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ScramMechanism;
+import io.ottla.controller.team.TeamLedger;
 import io.ottla.storage.Invariant;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -35,6 +34,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Sends changes to a cluster, stage by stage. The changes of a stage share their requests. */
@@ -77,7 +77,9 @@ public final class Steps {
         }
         // The cluster has judged by the former limits.
         Predicate<Change> waitsForTeam = Plan.waitsForTeam(changes);
-        refused.entrySet().removeIf(each -> waitsForTeam.test(each.getKey()) && TeamLedger.isRefusal(each.getValue().text()));
+        refused.entrySet()
+                .removeIf(each -> waitsForTeam.test(each.getKey())
+                        && TeamLedger.isRefusal(each.getValue().text()));
         return refused;
     }
 
@@ -137,7 +139,9 @@ public final class Steps {
     private List<Reply<Void>> send(List<Change> stage) throws IOException {
         return switch (stage.getFirst().stage()) {
             case SET_TEAM -> {
-                var teams = as(Change.SetTeam.class, stage).map(Change.SetTeam::team).toList();
+                var teams = as(Change.SetTeam.class, stage)
+                        .map(Change.SetTeam::team)
+                        .toList();
                 yield Collections.nCopies(teams.size(), Configs.setTeams(brokers, teams, validateOnly));
             }
             case CREATE_TOPIC -> {

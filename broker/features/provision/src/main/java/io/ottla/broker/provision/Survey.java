@@ -1,7 +1,5 @@
 package io.ottla.broker.provision;
 
-import io.ottla.broker.peer.client.TeamReport;
-import io.ottla.controller.team.Teams;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
@@ -11,6 +9,7 @@ import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.Reassignments;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.ScramCredentials;
+import io.ottla.broker.peer.client.TeamReport;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.provision.format.Export;
 import io.ottla.broker.provision.plan.AclRisks;
@@ -34,6 +33,7 @@ import io.ottla.controller.image.AutoMinInSync;
 import io.ottla.controller.image.ClientQuotasImage.Entity;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ScramMechanism;
+import io.ottla.controller.team.Teams;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -248,8 +248,7 @@ public final class Survey {
     }
 
     private Teams teams() throws IOException {
-        return Teams.of(TeamReport.require(brokers, TeamReport.Detail.LIMITS)
-                .teams());
+        return Teams.of(TeamReport.require(brokers, TeamReport.Detail.LIMITS).teams());
     }
 
     private MetadataResponse metadataOf(Declared declared) throws IOException {

@@ -1,7 +1,5 @@
 package io.ottla.broker.provision;
 
-import io.ottla.controller.team.Team;
-import io.ottla.controller.team.Teams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.peer.client.Quotas;
@@ -13,6 +11,8 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.image.ClientQuotasImage.Entity;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.controller.team.Team;
+import io.ottla.controller.team.Teams;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

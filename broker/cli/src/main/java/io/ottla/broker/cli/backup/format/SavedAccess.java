@@ -1,12 +1,12 @@
 package io.ottla.broker.cli.backup.format;
 
-import io.ottla.controller.team.Team;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.text.json.JsonFields;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.image.ClientQuotasImage.Entity;
 import io.ottla.controller.image.ClientQuotasImage.Part;
+import io.ottla.controller.team.Team;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package io.ottla.broker.cli.backup.save;
 
-import io.ottla.broker.peer.client.TeamReport;
 import io.ottla.broker.cli.backup.format.SavedAccess;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
@@ -8,6 +7,7 @@ import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.TeamReport;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.peer.client.Transactions;
 import io.ottla.controller.access.Acl;
@@ -56,7 +56,9 @@ record Offers(BrokerCalls brokers, ApiVersionsResponse versions) {
                                 .map(each -> new Quotas.Change(each.getKey(), each.getValue(), Set.of()))
                                 .toList()),
                 has(ApiKey.DESCRIBE_CLUSTER, 0)
-                        ? TeamReport.ask(brokers, TeamReport.Detail.LIMITS).orElse(TeamReport.EMPTY).teams()
+                        ? TeamReport.ask(brokers, TeamReport.Detail.LIMITS)
+                                .orElse(TeamReport.EMPTY)
+                                .teams()
                         : List.of());
     }
 

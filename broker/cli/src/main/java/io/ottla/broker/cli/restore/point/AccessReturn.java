@@ -1,17 +1,15 @@
 package io.ottla.broker.cli.restore.point;
 
-import io.ottla.broker.peer.client.Configs;
-import io.ottla.controller.team.Team;
-import io.ottla.broker.peer.client.TeamReport;
-import io.ottla.controller.team.Teams;
 import io.ottla.broker.cli.backup.format.SavedAccess;
 import io.ottla.broker.cli.backup.job.Job;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.TeamReport;
 import io.ottla.broker.provision.plan.AclWords;
 import io.ottla.broker.text.Words;
 import io.ottla.controller.access.Acl;
@@ -19,6 +17,8 @@ import io.ottla.controller.access.AclBook;
 import io.ottla.controller.access.Hosts;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.image.ClientQuotaKey;
+import io.ottla.controller.team.Team;
+import io.ottla.controller.team.Teams;
 import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -70,9 +70,10 @@ record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
     }
 
     private void addLacking(List<Team> saved, boolean validateOnly) throws IOException {
-        Teams present = TeamReport.require(brokers, TeamReport.Detail.LIMITS)
-                .owners();
-        List<Team> lacking = saved.stream().filter(team -> !present.byPrefix().containsKey(team.prefix())).toList();
+        Teams present = TeamReport.require(brokers, TeamReport.Detail.LIMITS).owners();
+        List<Team> lacking = saved.stream()
+                .filter(team -> !present.byPrefix().containsKey(team.prefix()))
+                .toList();
         if (!lacking.isEmpty()) {
             LastingException.check("add the teams", Configs.setTeams(brokers, lacking, validateOnly));
         }

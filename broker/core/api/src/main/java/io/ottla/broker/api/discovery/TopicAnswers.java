@@ -1,6 +1,5 @@
 package io.ottla.broker.api.discovery;
 
-import io.ottla.controller.team.TeamLedger;
 import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.net.dispatch.Access;
 import io.ottla.controller.decide.ApiError;
@@ -10,6 +9,7 @@ import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.image.TopicsImage;
+import io.ottla.controller.team.TeamLedger;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;

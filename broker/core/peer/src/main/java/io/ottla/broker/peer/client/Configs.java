@@ -1,8 +1,8 @@
 package io.ottla.broker.peer.client;
 
-import io.ottla.controller.team.Team;
 import io.ottla.controller.configdef.ConfigSource;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.controller.team.Team;
 import io.ottla.wire.message.DescribeConfigsRequest;
 import io.ottla.wire.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.ottla.wire.message.DescribeConfigsResponse;
@@ -190,7 +190,9 @@ public final class Configs {
 
     /** Stores teams, or only checks them. All succeed or none. */
     public static Reply<Void> setTeams(BrokerCalls brokers, List<Team> teams, boolean validateOnly) throws IOException {
-        var edits = teams.stream().map(team -> Edit.SET.of(team.key(), team.value())).toList();
+        var edits = teams.stream()
+                .map(team -> Edit.SET.of(team.key(), team.value()))
+                .toList();
         return change(brokers, ConfigResource.CLUSTER_DEFAULT, edits, validateOnly);
     }
 

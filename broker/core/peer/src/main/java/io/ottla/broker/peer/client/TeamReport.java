@@ -1,20 +1,21 @@
 package io.ottla.broker.peer.client;
 
-import java.nio.charset.StandardCharsets;
-import java.io.IOException;
 import io.ottla.broker.text.json.Json;
 import io.ottla.broker.text.json.JsonFields;
 import io.ottla.broker.text.json.JsonObject;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import io.ottla.wire.api.PrivateTags;
-import io.ottla.wire.io.RawTaggedField;
-import java.util.stream.Stream;
 import io.ottla.controller.team.Team;
 import io.ottla.controller.team.TeamUse;
 import io.ottla.controller.team.Teams;
+import io.ottla.wire.api.PrivateTags;
+import io.ottla.wire.io.RawTaggedField;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+
 /**
  * The teams that a broker shows to a user, in a tagged field of DescribeCluster. The question has one byte, which asks
  * for the use too, and the answer is a JSON object.
@@ -41,7 +42,9 @@ public record TeamReport(List<Team> teams, Map<String, TeamUse> uses, List<Team>
         }
 
         public static Optional<Detail> in(List<RawTaggedField> ofRequest) {
-            return Stream.of(values()).filter(detail -> ofRequest.contains(detail.question)).findFirst();
+            return Stream.of(values())
+                    .filter(detail -> ofRequest.contains(detail.question))
+                    .findFirst();
         }
     }
 
@@ -58,7 +61,8 @@ public record TeamReport(List<Team> teams, Map<String, TeamUse> uses, List<Team>
     /** Like {@link #ask}, but fails at a broker that knows no teams. It would store a team, and hold nobody to it. */
     public static TeamReport require(BrokerCalls brokers, Detail detail) throws IOException {
         return ask(brokers, detail)
-                .orElseThrow(() -> new LastingException("teams need Ottla 2.0.0 or later, which the broker does not run"));
+                .orElseThrow(
+                        () -> new LastingException("teams need Ottla 2.0.0 or later, which the broker does not run"));
     }
 
     private static TeamReport read(RawTaggedField field) throws IOException {
@@ -71,7 +75,10 @@ public record TeamReport(List<Team> teams, Map<String, TeamUse> uses, List<Team>
                 }
             }
             return new TeamReport(
-                    json.objects("teams", Team::of), uses, json.objects("others", Team::of), json.get("complete", Boolean.class));
+                    json.objects("teams", Team::of),
+                    uses,
+                    json.objects("others", Team::of),
+                    json.get("complete", Boolean.class));
         } catch (Json.InvalidJsonException | IllegalArgumentException unreadable) {
             throw new IOException("cannot read the broker's list of teams", unreadable);
         }
@@ -83,7 +90,8 @@ public record TeamReport(List<Team> teams, Map<String, TeamUse> uses, List<Team>
     }
 
     public RawTaggedField toField() {
-        return new RawTaggedField(TAG, toJson().put("others", others, Team::toJson).toBytes());
+        return new RawTaggedField(
+                TAG, toJson().put("others", others, Team::toJson).toBytes());
     }
 
     /** The form in which the command and the console show the report. */
@@ -93,6 +101,8 @@ public record TeamReport(List<Team> teams, Map<String, TeamUse> uses, List<Team>
 
     private JsonObject jsonOf(Team team) {
         TeamUse use = uses.get(team.prefix());
-        return use == null ? team.toJson() : team.toJson().put("use", use.toJson()).putTexts("excesses", use.excesses(team));
+        return use == null
+                ? team.toJson()
+                : team.toJson().put("use", use.toJson()).putTexts("excesses", use.excesses(team));
     }
 }

@@ -1,6 +1,5 @@
 package io.ottla.broker.console.wiring;
 
-import io.ottla.controller.team.Teams;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.HostNames;
 import io.ottla.broker.config.Listener;
@@ -39,6 +38,7 @@ import io.ottla.broker.tier.wiring.TierPart;
 import io.ottla.controller.Controller;
 import io.ottla.controller.access.AccessKeys;
 import io.ottla.controller.access.Acl;
+import io.ottla.controller.team.Teams;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.HashMap;

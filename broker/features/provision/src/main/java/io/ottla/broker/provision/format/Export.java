@@ -1,6 +1,5 @@
 package io.ottla.broker.provision.format;
 
-import io.ottla.controller.team.Team;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.peer.client.Quotas;
@@ -11,6 +10,7 @@ import io.ottla.broker.provision.plan.Found;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.image.ClientQuotasImage.Entity;
+import io.ottla.controller.team.Team;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.ottla.broker.provision.format;
 
-import io.ottla.broker.text.ByteSize;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ottla.broker.text.ByteSize;
 import io.ottla.broker.text.FileText;
 import io.ottla.broker.text.LogText;
 import io.ottla.broker.text.Typos;

@@ -1,6 +1,5 @@
 package io.ottla.broker.provision.format;
 
-import io.ottla.controller.team.Team;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.provision.plan.Declared;
@@ -9,6 +8,7 @@ import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigKey;
 import io.ottla.controller.configdef.ConfigType;
 import io.ottla.controller.decide.TopicNames;
+import io.ottla.controller.team.Team;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -124,7 +124,8 @@ final class ResourceReader {
     }
 
     private Declared.TeamAt team(Field resource) {
-        Field spec = resource.get("spec").only("topicPrefix", Team.OWNER, Team.MAX_PARTITIONS, Team.MAX_BYTES, Team.MIN_REPLICAS);
+        Field spec = resource.get("spec")
+                .only("topicPrefix", Team.OWNER, Team.MAX_PARTITIONS, Team.MAX_BYTES, Team.MIN_REPLICAS);
         try {
             Team team = new Team(
                     spec.get("topicPrefix").name(),

@@ -1,20 +1,20 @@
 package io.ottla.broker.provision.plan;
 
-import java.util.Map;
-import java.util.Optional;
-import io.ottla.controller.team.Team;
-import java.util.TreeMap;
 import io.ottla.broker.peer.client.ScramCredentials.Password;
 import io.ottla.broker.peer.client.Topics.NewTopic;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ScramMechanism;
+import io.ottla.controller.team.Team;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** One change to a cluster. Apart from a password, it happens as a whole or not at all. */
 public sealed interface Change {
@@ -71,8 +71,10 @@ public sealed interface Change {
 
         @Override
         public String text() {
-            List<Edit<String>> edits = Edit.between(before.map(SetTeam::fieldsOf).orElse(Map.of()), fieldsOf(team));
-            return (before.isEmpty() ? "add" : "change") + " the team with the prefix '" + name() + "': " + Edit.text(edits, value -> value);
+            List<Edit<String>> edits =
+                    Edit.between(before.map(SetTeam::fieldsOf).orElse(Map.of()), fieldsOf(team));
+            return (before.isEmpty() ? "add" : "change") + " the team with the prefix '" + name() + "': "
+                    + Edit.text(edits, value -> value);
         }
 
         private static Map<String, String> fieldsOf(Team team) {

@@ -1,12 +1,12 @@
 package io.ottla.broker.provision.plan;
 
-import io.ottla.controller.team.Team;
 import io.ottla.broker.peer.client.ScramCredentials.Password;
 import io.ottla.broker.peer.client.Topics.NewTopic;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.configdef.TopicKeyTable;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.image.ScramMechanism;
+import io.ottla.controller.team.Team;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,14 +92,20 @@ public record Declared(List<Topic> topics, List<User> users, List<Group> groups,
     /** A team is declared as a whole, so an absent limit is removed. */
     public record TeamAt(String place, Team team) {
         TeamAt withReplicasAtMost(int max) {
-            OptionalInt replicas = team.minReplicas().stream().map(count -> Math.min(count, max)).findAny();
-            return new TeamAt(place, new Team(team.prefix(), team.owner(), team.maxPartitions(), team.maxBytes(), replicas));
+            OptionalInt replicas = team.minReplicas().stream()
+                    .map(count -> Math.min(count, max))
+                    .findAny();
+            return new TeamAt(
+                    place, new Team(team.prefix(), team.owner(), team.maxPartitions(), team.maxBytes(), replicas));
         }
     }
 
     public Declared withReplicasAtMost(int max) {
         return new Declared(
-                topics.stream().map(topic -> topic.withReplicasAtMost(max)).toList(), users, groups, teams.stream().map(team -> team.withReplicasAtMost(max)).toList());
+                topics.stream().map(topic -> topic.withReplicasAtMost(max)).toList(),
+                users,
+                groups,
+                teams.stream().map(team -> team.withReplicasAtMost(max)).toList());
     }
 
     public boolean isEmpty() {

@@ -1,12 +1,12 @@
 package io.ottla.broker.provision.plan;
 
-import io.ottla.controller.team.Teams;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.TopicKeyTable;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.ClientQuotasImage.Entity;
 import io.ottla.controller.image.ScramMechanism;
+import io.ottla.controller.team.Teams;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

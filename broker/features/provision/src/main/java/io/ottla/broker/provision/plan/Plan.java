@@ -1,8 +1,8 @@
 package io.ottla.broker.provision.plan;
 
-import io.ottla.controller.team.Teams;
 import io.ottla.broker.peer.client.ScramCredentials.Password;
 import io.ottla.controller.image.ScramMechanism;
+import io.ottla.controller.team.Teams;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -36,8 +36,10 @@ public record Plan(
         Teams changed = Teams.of(changes.stream()
                 .flatMap(change -> change instanceof Change.SetTeam set ? Stream.of(set.team()) : Stream.empty())
                 .toList());
-        Set<Change.Stage> ofTopics = EnumSet.of(Change.Stage.CREATE_TOPIC, Change.Stage.CONFIGURE_TOPIC, Change.Stage.ADD_PARTITIONS);
-        return change -> ofTopics.contains(change.stage()) && changed.teamOf(change.name()).isPresent();
+        Set<Change.Stage> ofTopics =
+                EnumSet.of(Change.Stage.CREATE_TOPIC, Change.Stage.CONFIGURE_TOPIC, Change.Stage.ADD_PARTITIONS);
+        return change -> ofTopics.contains(change.stage())
+                && changed.teamOf(change.name()).isPresent();
     }
 
     public Plan withNotes(List<String> more) {

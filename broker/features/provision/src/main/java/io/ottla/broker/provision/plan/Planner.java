@@ -1,6 +1,5 @@
 package io.ottla.broker.provision.plan;
 
-import io.ottla.controller.team.Team;
 import io.ottla.broker.peer.client.Quotas;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Hosts;
@@ -8,6 +7,7 @@ import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.TopicKeyTable;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ScramMechanism;
+import io.ottla.controller.team.Team;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -53,7 +53,8 @@ final class Planner {
             planPassword(user);
         }
         if (changes.stream().anyMatch(Plan.waitsForTeam(changes))) {
-            notes.add("the cluster checks the topics against a team's new limits only after it has stored these limits");
+            notes.add(
+                    "the cluster checks the topics against a team's new limits only after it has stored these limits");
         }
         changes.sort(Comparator.comparing(Change::stage));
         return new Plan(
@@ -65,7 +66,8 @@ final class Planner {
     }
 
     private void planTeam(Declared.TeamAt wanted) {
-        Optional<Team> present = Optional.ofNullable(found.teams().byPrefix().get(wanted.team().prefix()));
+        Optional<Team> present =
+                Optional.ofNullable(found.teams().byPrefix().get(wanted.team().prefix()));
         if (present.isEmpty() || (reach == Reach.MATCH && !present.get().equals(wanted.team()))) {
             changes.add(new Change.SetTeam(wanted.place(), present, wanted.team()));
         }

@@ -28,7 +28,12 @@ final class Remainder {
                 all.users().stream().map(this::ofUser).toList(),
                 all.groups().stream().flatMap(this::ofGroup).toList(),
                 all.teams().stream()
-                        .filter(each -> changes(Change.SetTeam.class, each.place(), each.team().prefix()).findAny().isPresent())
+                        .filter(each -> changes(
+                                        Change.SetTeam.class,
+                                        each.place(),
+                                        each.team().prefix())
+                                .findAny()
+                                .isPresent())
                         .toList());
     }
 

@@ -1,6 +1,5 @@
 package io.ottla.broker.provision.wiring;
 
-import io.ottla.controller.team.TeamLedger;
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.api.sign.Sign;
 import io.ottla.broker.config.ForeignClasses;
@@ -24,6 +23,7 @@ import io.ottla.broker.provision.plan.Problem;
 import io.ottla.broker.shard.Waiting;
 import io.ottla.broker.text.LogText;
 import io.ottla.controller.decide.CreateTopics;
+import io.ottla.controller.team.TeamLedger;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
