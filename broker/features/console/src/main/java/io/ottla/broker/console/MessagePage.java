@@ -7,10 +7,10 @@ import io.ottla.wire.batch.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -31,11 +31,10 @@ final class MessagePage {
     private final List<Message> found = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
-    /**
-     * For each partition with messages older than this page, the offset where those messages end. The next older page
-     * reads back from there.
-     */
-    private final Map<Integer, Long> older = new TreeMap<>();
+    private final Paging paging = new Paging();
+
+    /** The latest timestamp so far in each partition. */
+    private final Map<Integer, Long> latestMs = new HashMap<>();
 
     /** The search and the shown messages have a decoder each, so that a long search leaves time for what it finds. */
     private final MessageFilter filter;
@@ -44,7 +43,11 @@ final class MessagePage {
 
     private long searched;
 
-    private record Message(int partition, BatchRecord record) {}
+    /**
+     * @param orderMs the latest timestamp up to this message. Producers may set any timestamps, but this time rises with
+     *     the offsets. So each page has an unbroken range of a partition's offsets
+     */
+    private record Message(int partition, BatchRecord record, long orderMs) {}
 
     /** @param decoders makes a decoder; none on a node without a registry */
     MessagePage(String topic, MessageWindow window, Supplier<Optional<RecordDecoder>> decoders) {
@@ -60,15 +63,15 @@ final class MessagePage {
         return found.size() - before;
     }
 
-    /** Adds the message if it matches the search, and tells if it does. */
+    /** Adds the message if it matches the search, and tells if it does. The offsets of a partition must rise. */
     boolean add(int partition, BatchRecord record) {
         searched++;
-        return filter.accepts(record) && found.add(new Message(partition, record));
+        return filter.accepts(record)
+                && found.add(new Message(partition, record, latestMs.merge(partition, record.timestamp(), Math::max)));
     }
 
-    /** Notes that the partition has messages before {@code offset}. */
-    void noteOlder(int partition, long offset) {
-        older.put(partition, offset);
+    Paging paging() {
+        return paging;
     }
 
     void addProblem(String problem) {
@@ -85,14 +88,8 @@ final class MessagePage {
         Optional<RecordDecoder> decoder = decoders.get();
         JsonObject page = new JsonObject()
                 .put("messages", shown, message -> json(message, decoder))
-                .put("searched", searched)
-                .put(
-                        "older",
-                        older.entrySet(),
-                        place -> new JsonObject()
-                                .put("partition", place.getKey())
-                                .put("offset", place.getValue()))
-                .putTexts("problems", problems);
+                .put("searched", searched);
+        paging.addTo(page).putTexts("problems", problems);
         return window.where().isPresent() ? page.put("withoutField", filter.withoutField()) : page;
     }
 
@@ -101,19 +98,16 @@ final class MessagePage {
      * time.
      */
     private List<Message> shown() {
-        found.sort(
-                Comparator.comparingLong((Message message) -> message.record().timestamp())
-                        .thenComparingInt(Message::partition)
-                        .thenComparingLong(message -> message.record().offset()));
-        if (window.partition().isPresent()) {
-            // Producers may set any timestamps. Offsets are the order in which consumers get the messages.
-            found.sort(Comparator.comparingLong(message -> message.record().offset()));
-        }
+        found.sort(Comparator.comparingLong(Message::orderMs)
+                .thenComparingInt(Message::partition)
+                .thenComparingLong(message -> message.record().offset()));
         int count = Math.min(found.size(), window.limit());
         int from = window.isForward() ? 0 : found.size() - count;
-        if (!window.isForward()) {
-            found.subList(0, from)
-                    .forEach(left -> older.merge(left.partition(), left.record().offset() + 1, Math::max));
+        for (Message left : found.subList(0, from)) {
+            paging.leaveToOlder(left.partition(), left.record().offset());
+        }
+        for (Message left : found.subList(from + count, found.size())) {
+            paging.leaveToNewer(left.partition(), left.record().offset());
         }
         return found.subList(from, from + count).reversed();
     }

@@ -65,6 +65,10 @@ final class MessageReader {
             if (!window.includes(wanted.partition())) {
                 continue;
             }
+            Long place = (window.isForward() ? window.after() : window.before()).get(wanted.partition());
+            if (place != null) {
+                page.paging().keep(wanted.partition(), place);
+            }
             if (partition.leaderId() < 0) {
                 page.addProblem(wanted + " has no leader");
             } else {
@@ -99,11 +103,9 @@ final class MessageReader {
                 Long end = ends.get(partition);
                 if (start == null || end == null || (window.timeMs().isPresent() && !froms.containsKey(partition))) {
                     page.addProblem("the offsets of " + partition + " are unknown at the moment");
-                } else if (start < end) {
-                    // The broker returns -1 if all messages are older than the wanted time. Then none is read. Without
-                    // a wanted time or offset, "from" has no effect.
-                    long from = froms.getOrDefault(partition, window.offset().orElse(-1));
-                    readPartition(new LedPartition(topicId, partition, leader), start, from < 0 ? end : from, end);
+                } else {
+                    long edge = window.edgeOf(partition.partition(), start, end, froms.getOrDefault(partition, -1L));
+                    readPartition(new LedPartition(topicId, partition, leader), start, edge, end);
                 }
             }
         } catch (IOException e) {
@@ -112,7 +114,12 @@ final class MessageReader {
     }
 
     /** @throws Refusal when the user may not read the topic. Other problems of a partition are shown on the page */
-    private void readPartition(LedPartition source, long start, long from, long end) throws IOException, Refusal {
+    private void readPartition(LedPartition source, long start, long edge, long end) throws IOException, Refusal {
+        int partition = source.partition().partition();
+        page.paging().cover(partition, start, edge, edge, end);
+        if (edge == (window.isForward() ? end : start)) {
+            return;
+        }
         if (bytesRead > TOTAL_BYTES_MAX || partitionsRead == PARTITIONS_MAX) {
             unread++;
             return;
@@ -120,10 +127,9 @@ final class MessageReader {
         partitionsRead++;
         try {
             if (window.isForward()) {
-                readFrom(source, start, Math.max(start, from), end);
+                page.paging().cover(partition, start, edge, readFrom(source, edge, end), end);
             } else {
-                int partition = source.partition().partition();
-                readBefore(source, start, Math.min(end, window.before().getOrDefault(partition, end)));
+                page.paging().cover(partition, start, readBefore(source, start, edge), edge, end);
             }
         } catch (Refusal e) {
             if (e.status() == Refusal.FORBIDDEN) {
@@ -133,38 +139,30 @@ final class MessageReader {
         }
     }
 
-    private void readFrom(LedPartition source, long start, long from, long end) throws IOException, Refusal {
+    /** Reads the first messages from an offset on, and returns the first offset that is left. */
+    private long readFrom(LedPartition source, long from, long end) throws IOException, Refusal {
         int partition = source.partition().partition();
-        if (from < end) {
-            MessageScan scan = scan(source, from, end);
-            int matches = show(partition, scan);
-            if (!scan.hasReachedEnd() && matches < window.limit()) {
-                stops.add(partition + ":" + scan.nextOffset());
-            }
+        MessageScan scan = scan(source, from, end);
+        int matches = show(partition, scan);
+        if (!scan.hasReachedEnd() && matches < window.limit()) {
+            stops.add(partition + ":" + scan.nextOffset());
         }
-        if (from > start) {
-            page.noteOlder(partition, Math.min(from, end));
-        }
+        // A read finds nothing if compaction has removed all messages up to the end.
+        return scan.nextOffset() > from ? Math.min(scan.nextOffset(), end) : end;
     }
 
-    /** Reads the last messages before {@code end}. If they are too large to read at once, leaves out the oldest. */
-    private void readBefore(LedPartition source, long start, long end) throws IOException, Refusal {
-        int partition = source.partition().partition();
-        if (start >= end) {
-            return;
-        }
-        long span = window.span();
-        while (true) {
+    /**
+     * Reads the last messages before {@code end}, and returns the first offset that it has read. If they are too large
+     * to read at once, leaves out the oldest.
+     */
+    private long readBefore(LedPartition source, long start, long end) throws IOException, Refusal {
+        for (long span = window.span(); ; span = Math.max(1, span / SPAN_DIVISOR)) {
             long from = Math.max(start, end - span);
             MessageScan scan = scan(source, from, end);
             if (scan.hasReachedEnd() || span == 1) {
-                show(partition, scan);
-                if (from > start) {
-                    page.noteOlder(partition, from);
-                }
-                return;
+                show(source.partition().partition(), scan);
+                return from;
             }
-            span = Math.max(1, span / SPAN_DIVISOR);
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.OptionalLong;
  * @param offset the offset of the first message
  * @param timeMs the time of the first message
  * @param before the offset after the last wanted message, by partition; empty unless older messages are wanted
+ * @param after the offset of the first wanted message, by partition; empty unless newer messages are wanted
  * @param limit the most messages to return
  * @param find the text that a message must contain; empty for any
  * @param where the condition that a message must meet
@@ -26,6 +27,7 @@ record MessageWindow(
         OptionalLong offset,
         OptionalLong timeMs,
         Map<Integer, Long> before,
+        Map<Integer, Long> after,
         int limit,
         String find,
         Optional<Where> where,
@@ -49,7 +51,8 @@ record MessageWindow(
                         : OptionalInt.empty(),
                 query.number("offset"),
                 query.number("time"),
-                before(query),
+                places(query, "before"),
+                places(query, "after"),
                 limit,
                 query.text("find"),
                 where(query),
@@ -65,24 +68,42 @@ record MessageWindow(
         }
     }
 
-    private static Map<Integer, Long> before(Query query) throws Refusal {
-        Map<Integer, Long> before = new HashMap<>();
-        for (String place : query.texts("before")) {
+    private static Map<Integer, Long> places(Query query, String name) throws Refusal {
+        Map<Integer, Long> places = new HashMap<>();
+        for (String place : query.texts(name)) {
             String[] parts = place.split(":", -1);
             try {
-                before.put(Integer.valueOf(parts[0]), Long.valueOf(parts[1]));
+                places.put(Integer.valueOf(parts[0]), Long.valueOf(parts[1]));
             } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-                throw Refusal.wrong("\"before\" must be a partition and an offset, such as 0:1200");
+                throw Refusal.wrong("\"" + name + "\" must be a partition and an offset, such as 0:1200");
             }
         }
-        return before;
+        return places;
+    }
+
+    /** True unless another partition is the only one to read. */
+    boolean includes(int index) {
+        return partition.orElse(index) == index;
     }
 
     /**
-     * True if messages of this partition are wanted. {@code before} names all wanted partitions, unless it is empty.
+     * Returns the offset at which a partition is read from, or read back from. {@code before} and {@code after} leave
+     * out the partitions that have no more messages in their direction.
+     *
+     * @param atTime the first offset at the wanted time; negative if all messages are older, or no time is wanted
      */
-    boolean includes(int index) {
-        return partition.orElse(index) == index && (before.isEmpty() || before.containsKey(index));
+    long edgeOf(int index, long start, long end, long atTime) {
+        long edge;
+        if (!after.isEmpty()) {
+            edge = after.getOrDefault(index, end);
+        } else if (timeMs.isPresent()) {
+            edge = atTime < 0 ? end : atTime;
+        } else if (offset.isPresent()) {
+            edge = offset.getAsLong();
+        } else {
+            edge = before.isEmpty() ? end : before.getOrDefault(index, start);
+        }
+        return Math.max(start, Math.min(edge, end));
     }
 
     /** True if a single message is wanted, which is then shown with long values. */
@@ -95,7 +116,7 @@ record MessageWindow(
      * or for the last ones before an offset.
      */
     boolean isForward() {
-        return offset.isPresent() || timeMs.isPresent();
+        return offset.isPresent() || timeMs.isPresent() || !after.isEmpty();
     }
 
     /** The most messages to read in each partition. */

@@ -28,6 +28,8 @@ class MessagePageTest {
         MessagePage page = new MessagePage("colours", MessageWindow.of(Query.parse(query)), Optional::empty);
         page.add(0, List.of(message(10, 100, "red"), message(11, 300, "green")));
         page.add(1, List.of(message(70, 200, "blue"), message(71, 400, "red")));
+        page.paging().cover(0, 10, 10, 12, 12);
+        page.paging().cover(1, 70, 70, 72, 72);
         return page;
     }
 
@@ -53,6 +55,20 @@ class MessagePageTest {
         assertThat(places(page)).containsExactly("1:71", "0:11");
         assertThat(page.json().toString())
                 .contains("\"older\":[{\"partition\":0,\"offset\":11},{\"partition\":1,\"offset\":71}]");
+    }
+
+    @Test
+    void messagesBeyondTheLimitOfAForwardReadAreOfferedAsNewer() throws Refusal {
+        assertThat(page("after=0:10&after=1:70&limit=3").json().toString())
+                .contains("\"older\":[],\"newer\":[{\"partition\":0,\"offset\":12},{\"partition\":1,\"offset\":71}]");
+    }
+
+    @Test
+    void aMessageWithAnOldTimestampKeepsItsPlaceInItsPartition() throws Refusal {
+        MessagePage page = page("limit=3");
+        page.add(0, List.of(message(12, 1, "grey")));
+
+        assertThat(places(page)).containsExactly("1:71", "0:12", "0:11");
     }
 
     @Test

@@ -51,8 +51,8 @@ class MessageWindowTest {
     void partitionsWithoutOlderMessagesAreNotReadAgain() throws Refusal {
         MessageWindow window = window("before=0:12&before=3:7");
 
-        assertThat(window.includes(3)).isTrue();
-        assertThat(window.includes(1)).isFalse();
+        assertThat(window.edgeOf(3, 2, 20, -1)).isEqualTo(7);
+        assertThat(window.edgeOf(1, 2, 20, -1)).isEqualTo(2);
         assertThat(window(null).includes(1)).isTrue();
         assertThat(window("partition=2").includes(1)).isFalse();
     }
