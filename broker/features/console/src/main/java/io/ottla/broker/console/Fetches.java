@@ -2,7 +2,6 @@ package io.ottla.broker.console;
 
 import io.ottla.broker.console.request.Refusal;
 import io.ottla.broker.peer.client.BrokerCalls;
-import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.broker.peer.client.Reply;
@@ -17,7 +16,7 @@ final class Fetches {
     private Fetches() {}
 
     /** Describes a topic, without creating it. */
-    static MetadataResponse.MetadataResponseTopic topic(ClusterClient client, String name) throws IOException, Refusal {
+    static MetadataResponse.MetadataResponseTopic topic(BrokerCalls client, String name) throws IOException, Refusal {
         var found = Topics.one(client, name);
         if (!found.isOk()) {
             throw Refusal.of(404, "topic " + name, found);

@@ -8,6 +8,7 @@ import io.ottla.broker.console.request.Refusal;
 import io.ottla.broker.console.schema.RecordEncoder;
 import io.ottla.broker.console.schema.SchemaCheck;
 import io.ottla.broker.console.schema.SchemaSight;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.Reply;
@@ -21,7 +22,6 @@ import io.ottla.wire.batch.RecordHeader;
 import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.ProduceRequest;
-import io.ottla.wire.message.ProduceResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -39,8 +39,8 @@ import java.util.OptionalLong;
  *   <li>{@code partition} to write to; if it is missing, the key decides
  *   <li>{@code partitioner} for the hash of the key, in place of the hash that the topic's keys show
  *   <li>{@code tombstone} for a message without a value. If the key decides, each partition with the key gets it
- *   <li>{@code again=PARTITION:OFFSET} to send a copy of the message that is stored there. The body and all other
- *       parameters except {@code partition} and {@code plain} are then ignored
+ *   <li>{@code again=PARTITION:OFFSET} to send a copy of the message that is stored there, to the same partition.
+ *       The body and all other parameters except {@code partition}, {@code partitioner} and {@code plain} are then ignored
  *   <li>{@code back=PARTITION:OFFSET} to send the record of the {@link DeadLetter} that is stored there to the
  *       partition that it came from. The body and all other parameters except {@code plain} are then ignored
  *   <li>those of {@link RecordEncoder}, if the key or the value is JSON for a schema
@@ -52,6 +52,7 @@ final class MessageSender {
     private static final int TIMEOUT_MS = 10_000;
 
     private final ClusterClient client;
+    private final LeaderChanges leaders;
     private final Query query;
     private final Optional<SchemaCheck> schemas;
     private final List<String> doubts = new ArrayList<>();
@@ -60,6 +61,7 @@ final class MessageSender {
     MessageSender(ClusterClient client, Query query, Optional<SchemaCheck> schemas) {
         this.schemas = schemas;
         this.client = client;
+        this.leaders = new LeaderChanges(client, ClientClock.REAL);
         this.query = query;
     }
 
@@ -79,7 +81,15 @@ final class MessageSender {
     }
 
     private boolean isPlacedByKey(MetadataResponse.MetadataResponseTopic topic) throws Refusal {
-        return query.number("partition").isEmpty() && topic.partitions().size() > 1;
+        return chosenPartition().isEmpty() && topic.partitions().size() > 1;
+    }
+
+    /** A copy stays behind its original, wherever the original's producer has put the key. */
+    private OptionalLong chosenPartition() throws Refusal {
+        OptionalLong named = query.number("partition");
+        return named.isEmpty() && query.has("again") && !query.has("partitioner")
+                ? OptionalLong.of(placeIn("again").partition())
+                : named;
     }
 
     private void deleteElsewhere(
@@ -162,12 +172,7 @@ final class MessageSender {
                         .partitionData(List.of(new ProduceRequest.PartitionProduceData()
                                 .index(partition)
                                 .records(new BufferRecords(batch))))));
-        ProduceResponse.PartitionProduceResponse answer = client.askOnce(
-                        leader(topic, partition), request, ProduceResponse.class)
-                .responses()
-                .getFirst()
-                .partitionResponses()
-                .getFirst();
+        var answer = leaders.sendOnce(leaders.awaitLeader(topic, partition), request);
         Reply<Void> outcome = Reply.of(answer.errorCode(), answer.errorMessage());
         if (outcome.error() == ErrorCode.MESSAGE_TOO_LARGE) {
             throw new Refusal(
@@ -184,9 +189,16 @@ final class MessageSender {
     /** Reads the message at the place that a parameter names. */
     private BatchRecord stored(MetadataResponse.MetadataResponseTopic topic, String parameter)
             throws IOException, Refusal {
+        Place place = placeIn(parameter);
+        return read(topic, place.partition(), place.offset());
+    }
+
+    private record Place(int partition, long offset) {}
+
+    private Place placeIn(String parameter) throws Refusal {
         String[] place = query.text(parameter).split(":", -1);
         try {
-            return read(topic, Integer.parseInt(place[0]), Long.parseLong(place[1]));
+            return new Place(Integer.parseInt(place[0]), Long.parseLong(place[1]));
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
             throw Refusal.wrong("\"" + parameter + "\" must be a partition and an offset, such as 0:1200");
         }
@@ -195,7 +207,8 @@ final class MessageSender {
     private BatchRecord read(MetadataResponse.MetadataResponseTopic topic, int partition, long offset)
             throws IOException, Refusal {
         var name = new TopicPartition(topic.name(), partition);
-        return MessageReader.one(client, new LedPartition(topic.topicId(), name, leader(topic, partition)), offset);
+        return MessageReader.one(
+                client, new LedPartition(topic.topicId(), name, leaders.awaitLeader(topic, partition)), offset);
     }
 
     private BatchRecord fromRequest(byte[] body) throws Refusal {
@@ -218,7 +231,7 @@ final class MessageSender {
      */
     private int partitionOf(MetadataResponse.MetadataResponseTopic topic, BatchRecord message, long nowMs)
             throws Refusal {
-        OptionalLong wanted = query.number("partition");
+        OptionalLong wanted = chosenPartition();
         int partitions = topic.partitions().size();
         if (wanted.isPresent()) {
             if (wanted.getAsLong() >= partitions) {
@@ -243,17 +256,5 @@ final class MessageSender {
         return Partitioner.named(query.text("partitioner"))
                 .orElseThrow(() -> Refusal.wrong("\"partitioner\" must be murmur2, crc32 or fnv1a"))
                 .partitionOf(key, topic.partitions().size());
-    }
-
-    private static int leader(MetadataResponse.MetadataResponseTopic topic, int partition) throws Refusal {
-        for (MetadataResponse.MetadataResponsePartition candidate : topic.partitions()) {
-            if (candidate.partitionIndex() == partition) {
-                if (candidate.leaderId() < 0) {
-                    throw Refusal.unavailable(topic.name() + "-" + partition + " has no leader");
-                }
-                return candidate.leaderId();
-            }
-        }
-        throw Refusal.notFound(topic.name() + " has no partition " + partition);
     }
 }
