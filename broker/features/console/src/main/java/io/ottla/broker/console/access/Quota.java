@@ -2,6 +2,7 @@ package io.ottla.broker.console.access;
 
 import io.ottla.broker.console.request.Fields;
 import io.ottla.broker.console.request.Refusal;
+import io.ottla.broker.text.ByteSize;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.controller.image.ClientQuotasImage.Entity;
 import io.ottla.controller.image.ClientQuotasImage.Part;
@@ -28,14 +29,29 @@ public record Quota(Entity entity, String key, Optional<Double> limit) {
         if (parts.isEmpty()) {
             throw Refusal.wrong("a quota needs a user, a client id or an address");
         }
-        if (!fields.names().contains("value")
-                || (fields.has("value") && !fields.text("value").matches("[0-9]{1,19}([.][0-9]+)?"))) {
+        if (!fields.names().contains("value")) {
             throw Refusal.wrong("value must be a number in quotes, or null to remove the quota");
         }
+        String key = fields.text("key");
         return new Quota(
                 new Entity(parts),
-                fields.text("key"),
-                Optional.ofNullable(fields.textOrNull("value")).map(Double::valueOf));
+                key,
+                fields.has("value") ? Optional.of(limitIn(fields.text("value"), key)) : Optional.empty());
+    }
+
+    /** A rate of bytes may have a unit, as in {@code 10kB}. */
+    private static double limitIn(String text, String key) throws Refusal {
+        if (text.matches("[0-9]{1,19}([.][0-9]+)?")) {
+            return Double.parseDouble(text);
+        }
+        if (!key.endsWith("_byte_rate")) {
+            throw Refusal.wrong("value must be a number, such as 25 or 0.5");
+        }
+        try {
+            return (double) ByteSize.parse(text);
+        } catch (IllegalArgumentException wrong) {
+            throw Refusal.wrong("value must be a number of bytes from 1 on, such as 500000, 50MB or 1.5GiB");
+        }
     }
 
     /** Null if the limit is not set. */

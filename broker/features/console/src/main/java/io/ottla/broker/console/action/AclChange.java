@@ -147,9 +147,7 @@ record AclChange(ClusterClient client, Optional<AccessPolicy> policy) implements
         if (own.allowWithoutAcl() && risks.removesALastAcl()) {
             warnings.add("This is the last ACL of a resource. All users may then do everything with it.");
         }
-        if (!edit.added().stream().allMatch(acl -> Hosts.matchesAnyClient(acl.host()))) {
-            warnings.add("A host that is neither *, an IP address nor a valid range matches no client.");
-        }
+        warnings.addAll(AclTypos.in(edit.added()));
         return warnings;
     }
 }

@@ -120,7 +120,7 @@ public record Actions(
             }
             case "acls" -> new AclChange(client, policy);
             case "quotas" -> new QuotaChange(client);
-            case "users" -> new PasswordChange(client);
+            case "users" -> new PasswordChange(client, policy);
             case "users/NAME/deletion" -> new UserDeletion(client, route.name());
             default -> throw new Refusal(405, "only GET is allowed here");
         };
