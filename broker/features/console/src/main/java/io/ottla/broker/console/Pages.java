@@ -2,6 +2,7 @@ package io.ottla.broker.console;
 
 import io.ottla.broker.console.request.Query;
 import io.ottla.broker.console.request.Refusal;
+import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.broker.status.lag.Position;
 import io.ottla.broker.status.print.CommandLines;
@@ -33,17 +34,26 @@ final class Pages {
 
     private Pages() {}
 
+    /** Commands reach the console's listener. With TLS or logins, they need the user's own client settings. */
+    private static CommandLines commandsFor(ClusterClient.Home home, Snapshot snapshot) {
+        List<String> words = new ArrayList<>();
+        snapshot.addressOf(home.brokerId())
+                .ifPresent(own -> words.addAll(List.of("--bootstrap-server", own.toString())));
+        if (home.tls().isPresent() || home.visitor().isPresent()) {
+            words.addAll(List.of("--command-config", "FILE"));
+        }
+        return new CommandLines(words);
+    }
+
     /** The start page: the most urgent problem of the cluster, if any, and this broker's findings, traffic and errors. */
-    static JsonObject now(View view, List<Condition> conditions, Findings findings, int brokerId) {
+    static JsonObject now(View view, List<Condition> conditions, Findings findings, ClusterClient.Home home) {
         Snapshot snapshot = view.snapshot();
-        CommandLines commands = new CommandLines(snapshot.addressOf(brokerId)
-                .map(own -> List.of("--bootstrap-server", own.toString()))
-                .orElse(List.of()));
+        CommandLines commands = commandsFor(home, snapshot);
         JsonObject json = conditions
                 .getFirst()
                 .toJson(commands)
                 .put("time", snapshot.takenAtMs())
-                .put("broker", brokerId)
+                .put("broker", home.brokerId())
                 .put("cluster", snapshot.clusterId())
                 .put("others", conditions.subList(1, conditions.size()), other -> other.toJson(commands))
                 .put("findings", findings.toJson())

@@ -57,7 +57,7 @@ final class StartPage {
         String key = findings.isDiskHanging().getAsBoolean() ? "hanging " + address : address;
         return view.pages().get(key, () -> {
             Findings own = findings.shownTo(view.snapshot().viewer(mayRead));
-            return Pages.now(view, conditions(view, own), own, home.brokerId());
+            return Pages.now(view, conditions(view, own), own, home);
         });
     }
 

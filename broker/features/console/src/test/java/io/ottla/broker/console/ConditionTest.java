@@ -2,6 +2,7 @@ package io.ottla.broker.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.refusal.Cause;
 import io.ottla.broker.refusal.Client;
 import io.ottla.broker.refusal.Refusal;
@@ -16,9 +17,11 @@ import io.ottla.broker.status.rule.Status;
 import io.ottla.broker.text.ShellWord;
 import io.ottla.broker.text.json.Json;
 import io.ottla.controller.access.ResourceKind;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the start page of the web console names the most urgent problem, with its remedy. */
@@ -42,7 +45,9 @@ class ConditionTest {
 
     private Map<String, Object> page() throws Exception {
         View view = new View(SEEN, List.of(), List.of(), "");
-        return Json.object(Pages.now(view, conditions(SEEN), Findings.NONE, 1).toString());
+        var home = new ClusterClient.Home(1, InetSocketAddress.createUnresolved("one", 9092), new LongAdder());
+        return Json.object(
+                Pages.now(view, conditions(SEEN), Findings.NONE, home).toString());
     }
 
     @Test

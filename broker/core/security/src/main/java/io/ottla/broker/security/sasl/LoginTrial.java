@@ -6,6 +6,7 @@ import io.ottla.broker.refusal.Cause;
 import io.ottla.broker.refusal.Refusal;
 import io.ottla.broker.security.sasl.SaslClient.LoginException;
 import io.ottla.broker.security.sasl.SaslServer.Step;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -42,9 +43,11 @@ public final class LoginTrial {
     /**
      * @param login has one of the listener's mechanisms
      * @param client the HTTP client, for the log and the record of refusals
+     * @param cause the words for a refusal in that record, if those of the mechanism would mislead
      * @throws LoginException if the listener refuses the login. The client may read the message
      */
-    public Accepted run(ClientLogin login, ConnectionInfo client) throws LoginException, InterruptedException {
+    public Accepted run(ClientLogin login, ConnectionInfo client, Optional<String> cause)
+            throws LoginException, InterruptedException {
         SaslSession session = new SaslSession(settings, servers);
         if (!session.begin(login.mechanism().saslName(), false, 0)) {
             throw new LoginException(
@@ -61,8 +64,8 @@ public final class LoginTrial {
         outcomes.refused(login.mechanism(), client, refused.forLog());
         client.attachments()
                 .refusals()
-                .ifPresent(record ->
-                        record.add(client.clientOf("", ""), new Refusal(Cause.LOGIN_FAILED, refused.forLog())));
+                .ifPresent(record -> record.add(
+                        client.clientOf("", ""), new Refusal(Cause.LOGIN_FAILED, cause.orElse(refused.forLog()))));
         TimeUnit.MILLISECONDS.sleep(settings.failureDelayMs());
         throw new LoginException(refused.forClient());
     }

@@ -4,11 +4,13 @@ import io.ottla.broker.security.jaas.Credentials;
 import io.ottla.broker.security.sasl.PasswordLogin;
 import io.ottla.broker.security.sasl.SaslMechanism;
 import io.ottla.broker.security.sasl.SaslSettings;
+import io.ottla.broker.text.LogText;
 import io.ottla.controller.image.ScramMechanism;
 import io.ottla.controller.image.SecurityImage;
 import io.ottla.controller.image.SecurityImage.ScramUser;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -50,6 +52,22 @@ final class PasswordLogins {
         List<PasswordLogin> promising =
                 possible.stream().filter(login -> isKnown(login, user)).toList();
         return promising.isEmpty() ? possible.subList(0, 1) : promising;
+    }
+
+    /**
+     * Tells an operator why a login would be refused. The user has chosen no mechanism, so the words name none. Empty if
+     * the mechanism knows better, as a plug-in does. An unknown name stays out, since it may be a password.
+     */
+    Optional<String> causeOfRefusal(Credentials user) {
+        List<PasswordLogin> logins = of(user);
+        if (logins.stream().anyMatch(login -> settings.hosted().contains(login.mechanism()))) {
+            return Optional.empty();
+        }
+        String place = "at the console or another HTTP port, ";
+        if (isKnown(logins.getFirst(), user)) {
+            return Optional.of(place + "the password of " + LogText.quoted(user.user()) + " is wrong");
+        }
+        return storedFor(user.user()).isEmpty() ? Optional.of(place + "no user has this name") : Optional.empty();
     }
 
     /** Returns the stored passwords of this name, and the delegation token with this id. */

@@ -15,6 +15,7 @@ import io.ottla.controller.image.SecurityImage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -70,10 +71,13 @@ public final class SaslPortLogins implements ListenerLogins {
     public Visitor check(Proof proof, InetSocketAddress from) throws IOException {
         var client = new ConnectionInfo(-1, source.name(), from, from, new Attachments(refusals, ""));
         String refusal = "Authentication failed: this port takes only " + wanted();
+        Optional<String> cause = proof instanceof Proof.Password password && takesPasswords()
+                ? passwords.causeOfRefusal(password.credentials())
+                : Optional.empty();
         for (ClientLogin login : loginsFor(proof)) {
             try {
                 long beganMs = clockMs.getAsLong();
-                LoginTrial.Accepted accepted = source.trial().run(login, client);
+                LoginTrial.Accepted accepted = source.trial().run(login, client, cause);
                 long expiresMs = accepted.lifeMs() == 0 ? Visitor.NEVER : beganMs + accepted.lifeMs();
                 return Visitor.loggedIn(
                         accepted.session(),
