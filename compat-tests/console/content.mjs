@@ -57,8 +57,8 @@ async function showHeavy (page, { producer }, topic) {
     await page.evaluate(hash => { location.hash = hash }, `#/topics/${topic}/0:${offset}`)
     await page.locator('.key', { hasText: key }).waitFor()
     await button(page, /^Show all/).click()
-    await page.waitForFunction(length => document.querySelector('pre').textContent.length >= length, value.length)
-    ok(await page.evaluate(length => document.querySelector('pre').textContent.length <= 4 * length, value.length), key)
+    await page.waitForFunction(length => document.querySelector('.message > pre').textContent.length >= length, value.length)
+    ok(await page.evaluate(length => document.querySelector('.message > pre').textContent.length <= 4 * length, value.length), key)
     await page.evaluate(() => new Promise(resolve => requestAnimationFrame(() => requestAnimationFrame(resolve))))
     strictEqual(await page.locator('#trouble').textContent(), '')
   }
@@ -88,9 +88,9 @@ async function viewBinary (page, { producer }, topic, fits) {
   await page.evaluate(hash => { location.hash = hash }, `#/topics/${topic}/0:1`)
   await page.locator('pre', { hasText: /^1: "x+"…/ }).waitFor()
   await button(page, /^Show all/).click()
-  await page.waitForFunction(length => document.querySelector('pre').textContent.length === length, MB + '1: ""'.length)
+  await page.waitForFunction(length => document.querySelector('.message > pre').textContent.length === length, MB + '1: ""'.length)
   await page.getByLabel('Values as').selectOption('hex')
-  await page.waitForFunction(() => /\nf4240 +78 78 78 78 +xxxx$/.test(document.querySelector('pre').lastChild.textContent))
+  await page.waitForFunction(() => /\nf4240 +78 78 78 78 +xxxx$/.test(document.querySelector('.message > pre').lastChild.textContent))
 }
 
 async function openAndDelete (page, { admin }, topic) {

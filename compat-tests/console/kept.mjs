@@ -68,7 +68,7 @@ await check('a topic that is created again never shows messages of the deleted o
 await check('older messages are asked for without the offset that the user began at', async it => {
   await it.shownAfter(0)
   Object.assign(it.page.wanted, { from: 'offset', at: '70' })
-  it.page.before = [{ partition: 0, offset: 70 }]
+  it.page.turn = 'before=0:70'
   await it.page.read()
   strictEqual([...it.kept.keys()].at(-1), 'api/topics/t/messages?id=first&before=0:70')
 })

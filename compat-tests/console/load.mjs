@@ -1,10 +1,13 @@
 // Starts a broker with a console, and gives the console something to show.
 
 import { execFile, spawn } from 'node:child_process'
+import { randomInt } from 'node:crypto'
+import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import kafkajs from 'kafkajs'
@@ -67,6 +70,26 @@ export async function startBroker (options = []) {
   }
   await broker.start(['--set', 'ottla.console.writes=admin', ...options])
   return broker
+}
+
+// Starts three nodes, each with a console. The ports lie below those that the system gives to connections.
+export async function startCluster () {
+  const data = await mkdtemp(join(tmpdir(), 'ottla-console-'))
+  const port = randomInt(10_000, 30_000)
+  const child = spawn(OTTLA, ['cluster', '--json', '--data', data, '--port', port, '--console', port + 6, '--console-writes'], { stdio: ['ignore', 'pipe', 'pipe'] })
+  let output = ''
+  child.stderr.on('data', chunk => { output += chunk })
+  const ended = once(child, 'exit')
+  const [line] = await Promise.race([once(createInterface(child.stdout), 'line'), ended.then(([code]) => Promise.reject(new Error(`the cluster ended with ${code}: ${output}`)))])
+  return {
+    nodes: JSON.parse(line).nodes,
+    consoleOf: id => `http://localhost:${port + 5 + id}`,
+    async stop () {
+      child.kill()
+      await ended
+      await rm(data, { recursive: true, force: true })
+    }
+  }
 }
 
 function readyLine (child) {

@@ -9,7 +9,7 @@ import { createServer as createTlsServer } from 'node:https'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { chromium } from 'playwright-core'
-import { fillLogin, submitLogin } from './form.mjs'
+import { fillLogin, setHidden, submitLogin } from './form.mjs'
 import { fits } from './layout.mjs'
 import { startBroker } from './load.mjs'
 
@@ -62,12 +62,6 @@ async function logOut () {
   await button('Log out').click()
   await sees('You are logged out')
 }
-
-// A browser without a screen takes all its tabs for visible.
-const setHidden = (tab, value) => tab.evaluate(value => {
-  Object.defineProperty(document, 'hidden', { value, configurable: true })
-  document.dispatchEvent(new Event('visibilitychange'))
-}, value)
 
 async function hiddenTab () {
   const tab = await page.context().newPage()

@@ -25,6 +25,8 @@ class Element {
   setAttribute () {}
   removeAttribute () {}
   focus () {}
+  scrollIntoView () {}
+  cloneNode () { return this }
   querySelector () { return null }
   get text () { return this.childNodes.map(child => child.text ?? String(child)).join(' ') }
 }
@@ -137,9 +139,9 @@ await check('the page of a deleted topic is left without an error while it asks 
 
 await check('a request that the browser refuses to make is a fault of the page', async () => {
   const { run, logged } = await open(503)
-  const topic = run("new Topic('t')")
-  await topic.tell(run("ask('now', { body: 'a GET has no body' })"))
-  match(topic.notice.text, /^The page has failed: TypeError/)
+  const last = run('new LastAction()')
+  await last.run(run("() => ask('now', { body: 'a GET has no body' })"))
+  match(last.show().text, /^The page has failed: TypeError/)
   match(logged.join(), /^TypeError/)
 })
 
@@ -172,8 +174,8 @@ await check('a page says so if any of its requests stays unanswered', async () =
 
 await check('a fault in a search or a dialog is logged, and a refusal is not', async () => {
   const steps = ["new TopicSearch('topics/t/search?', () => {}).run()", "new HotSearch('hot').run()",
-    "new Dialog('Change', {}).attempt(() => ask('now'))", "new Topic('t').tell(ask('now'))",
-    "new Topic('t').post('', '')", "new Topic('t').showAll({})"]
+    "new Dialog('Change', {}).attempt(() => ask('now'))",
+    "new Topic('t').post(() => ({}))", "new Topic('t').showAll({})"]
   for (const step of steps) {
     const logged = async status => {
       const page = await open(200, async address => address.startsWith('live/') ? new Promise(() => {}) : new Response('no JSON', { status }))

@@ -363,7 +363,12 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private Sender chargedUser(HttpExchange exchange) throws Refusal, IOException {
         Sender user = entrance().userOf(exchange);
         // All tabs of a browser share one session, so the user of a page can change between two requests.
-        exchange.setHeader("X-Ottla-User", URLEncoder.encode(user.origin(), StandardCharsets.UTF_8));
+        String name = URLEncoder.encode(user.origin(), StandardCharsets.UTF_8);
+        exchange.setHeader("X-Ottla-User", name);
+        String ofPage = exchange.header("X-Ottla-User");
+        if (ofPage != null && !ofPage.equals(name)) {
+            throw new Refusal(Refusal.CONFLICT, "nothing was changed, because another user has logged in");
+        }
         try {
             exchange.chargeTo(user);
         } catch (HttpRefusal e) {

@@ -17,6 +17,7 @@ record PageFile(String type, byte[] content) {
             Map.entry("/elements.js", SCRIPT),
             Map.entry("/words.js", SCRIPT),
             Map.entry("/requests.js", SCRIPT),
+            Map.entry("/forms.js", SCRIPT),
             Map.entry("/rights.js", SCRIPT),
             Map.entry("/login.js", SCRIPT),
             Map.entry("/dialog.js", SCRIPT),

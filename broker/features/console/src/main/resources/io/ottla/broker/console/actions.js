@@ -144,7 +144,7 @@ const offsetReset = (group, topics) => ({
   fields: () => [
     h('label', null, 'Go to', h('select', { name: 'to' },
       options({ earliest: 'the earliest record', latest: 'the end', time: 'a time', offset: 'an offset', shift: 'some records on or back' }))),
-    field('Time', { name: 'time', type: 'datetime-local', step: 1, required: true }),
+    field(`Time in ${TIME_ZONE}`, { name: 'time', type: 'datetime-local', step: 1, required: true }),
     field('Offset', { name: 'offset', type: 'number', min: 0, required: true }),
     field('Records (negative goes back)', { name: 'shift', type: 'number', required: true }),
     field('Topic', { name: 'topic', list: 'topics', placeholder: 'all that the group has read', required: topics.length === 0, value: group.positions.some(at => !topics.includes(at.topic)) && topics[0] }, 'wide'),
@@ -158,10 +158,9 @@ const offsetReset = (group, topics) => ({
     topic: topic.value.trim() || null,
     partition: numberIn(partition)
   }),
-  isRisky: plan => plan.warnings?.length > 0,
-  preview: ({ offsets, warnings = [] }) => [
+  preview: ({ offsets }, wish) => [
+    h('p', null, wish.to === 'time' && `To ${zonedTime(wish.value)}.`),
     effectOf(offsets),
-    ...warnings.map(warning => h('p', { class: 'warning' }, warning)),
     h('p', { class: 'none' }, offsets.some(at => at.from === null) && 'The first two numbers leave out partitions in which the group has no offset yet.'),
     h('p', { class: 'warning' }, group.deliveries && 'All records from the new offsets on are delivered, also those that were accepted before.'),
     h('div', { class: 'rows', tabindex: 0, role: 'group', 'aria-label': 'Offsets' }, table([['Topic', at => at.topic], ['Partition', at => at.partition, 'number'],

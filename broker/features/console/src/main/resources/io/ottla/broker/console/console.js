@@ -18,6 +18,7 @@ const ROUTES = [[/^#?\/?$/, now], [/^#\/topics$/, topics],
 
 const main = document.getElementById('main')
 let page = null
+let shownAnswer = null
 let [following, timer] = [new AbortController(), 0]
 let hasEnded = false
 
@@ -26,14 +27,17 @@ const say = text => patch(document.getElementById('trouble'), text === '' ? [] :
 
 function draw (content) {
   if (hasEnded) return
-  const focused = document.activeElement
-  patch(main, [...h('main', null, content).childNodes])
-  // A row that moves to another place loses the focus.
-  focused?.isConnected && focused.focus({ preventScroll: true })
+  keepingFocus(() => patch(main, [...h('main', null, content).childNodes]))
+}
+
+/** Shows a change of the page's own state, without asking the broker. */
+function redraw () {
+  if (shownAnswer !== null) draw(page.show(shownAnswer))
 }
 
 function show (answer) {
-  draw(page.show(answer))
+  shownAnswer = answer
+  redraw()
   showHeader()
   say('')
 }
@@ -64,7 +68,7 @@ function startAnew () {
 
 /** A hidden tab makes no requests, and so learns of a login or logout only from the tab in which it happens. */
 const otherTabs = new BroadcastChannel(`ottla-session ${SIGN_ON_PAGE}`)
-otherTabs.onmessage = startAnew
+otherTabs.onmessage = () => (main.querySelector('.login') ? location.reload() : startAnew())
 
 const refusalOf = reason => page.showRefusal?.(reason) ?? [head(nameOf(page.title)), h('p', null, 'You may not see this. ', quiet(plain(reason)))]
 
@@ -91,6 +95,7 @@ async function refresh () {
     main.querySelector('.conditions')?.replaceChildren(h('h1', { class: 'state' }, 'The state of the cluster is unknown'))
     if (failure.status === 404 && main.querySelector('h1') === null) main.replaceChildren(h('p', { class: 'none' }, 'Nothing to show'))
     if (failure.status === 403) {
+      shownAnswer = null
       draw(refusalOf(failure.message))
       say('')
     }
@@ -118,6 +123,7 @@ function go () {
   say('')
   if (page !== null) main.focus()
   page?.leave?.()
+  shownAnswer = null
   page = make(...(pattern.exec(location.hash)?.slice(1).map(nameIn) ?? []))
   document.title = `${page.title} – Ottla`
   for (const link of document.querySelectorAll('nav a')) {

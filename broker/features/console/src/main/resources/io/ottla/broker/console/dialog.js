@@ -7,7 +7,11 @@ let changedAt = 0
 const areSettingsDue = askedAt => Date.now() > askedAt + 10 * INTERVAL_MS || askedAt < changedAt + 2 * INTERVAL_MS
 
 /** Tells the outcome of a change, above the page. */
-const announce = (...words) => document.getElementById('outcome').replaceChildren(h('p', null, words))
+function announce (...words) {
+  const outcome = document.getElementById('outcome')
+  outcome.replaceChildren(h('p', null, words))
+  if (words.length > 0) outcome.scrollIntoView({ block: 'nearest' })
+}
 
 /** A button that opens the dialog of a change. Left out unless changes are switched on. */
 const offer = (text, change) => (canChange() ? button(text, () => new Dialog(text, change()).open()) : null)
@@ -19,25 +23,36 @@ const declaredNote = change => h('span', { class: 'warning' }, `The next start b
 /**
  * A change has the `path` of its requests, the `verb` of its confirmation, and these functions:
  * `fields` makes the form's content, `adjust` (if any) updates it after input, `wish` reads it,
- * `preview` shows the broker's plan, and `outcome` says what was done. A change that ends its page names the `next` one.
+ * `preview` shows the broker's plan for that wish, and `outcome` says what was done. A change that ends its page names the `next` one.
  * Such a change has a red button, like one that `isFinal`. `secrets` (if any) reads the fields that only the confirmation sends.
- * `returnsWith` (if any) tells how a declared thing returns after its removal. `isRisky` (if any) tells if a plan's confirmation says "anyway".
+ * `returnsWith` (if any) tells how a declared thing returns after its removal.
+ * The dialog itself shows a plan's `warnings`, and its confirmation then says "anyway".
  */
 class Dialog {
-  isBusy = false
+  last = new LastAction(() => {
+    this.element.ariaBusy = this.last.isBusy
+    this.state.replaceChildren(this.last.show())
+  })
 
   constructor (title, change) {
     this.change = change
     this.form = h('form', { onsubmit: this.preview, oninput: this.adjust })
     this.plan = h('div', { class: 'plan', tabindex: -1, hidden: true })
-    this.problem = h('p', { class: 'bad', role: 'alert' })
-    this.element = h('dialog', { 'aria-labelledby': 'change', onclose: () => this.element.remove() },
-      h('h2', { id: 'change' }, title, ' ', quiet(change.subject)), this.problem, this.form, this.plan)
+    this.state = h('div')
+    this.element = h('dialog', { 'aria-labelledby': 'change', onclose: this.remove },
+      h('h2', { id: 'change' }, title, ' ', quiet(change.subject)), this.state, this.form, this.plan)
+  }
+
+  remove = () => {
+    this.element.remove()
+    // The button that opened the dialog may have gone meanwhile.
+    if (document.activeElement === document.body) main.focus({ preventScroll: true })
   }
 
   open () {
     const buttons = h('p', { class: 'actions' }, button('Cancel', () => this.element.close()))
     this.form.append(buttons)
+    announce()
     document.body.append(this.element)
     this.element.showModal()
     this.attempt(async () => {
@@ -59,13 +74,15 @@ class Dialog {
   preview = event => {
     event.preventDefault()
     this.attempt(async () => {
+      const wish = this.change.wish(this.form.elements)
       // The plan goes back as the same text. JavaScript would round its largest numbers.
-      const plan = await post(this.change.path, JSON.stringify(this.change.wish(this.form.elements)))
+      const plan = await post(this.change.path, JSON.stringify(wish))
       const shown = JSON.parse(plan)
-      // Neither the second half of a double click nor a key that is held down may confirm.
-      const confirm = h('button', { type: 'button', class: this.change.next || this.change.isFinal ? 'main final' : 'main', onclick: click => { click.detail < 2 && this.apply(plan) } },
-        this.change.verb, (shown.declared || this.change.isRisky?.(shown)) && ' anyway')
-      this.plan.replaceChildren(h('p', null, shown.declared && declaredNote(this.change)), ...this.change.preview(shown),
+      const { declared, warnings = [] } = shown
+      const confirm = h('button', { type: 'button', class: this.change.next || this.change.isFinal ? 'main final' : 'main', onclick: () => this.apply(plan) },
+        this.change.verb, (declared || warnings.length > 0) && ' anyway')
+      this.plan.replaceChildren(h('p', null, declared && declaredNote(this.change)), ...this.change.preview(shown, wish),
+        ...warnings.map(warning => h('p', { class: 'warning' }, plain(warning))),
         h('p', { class: 'actions' }, button('Back', this.showForm), confirm))
       this.form.hidden = true
       this.plan.hidden = false
@@ -86,16 +103,7 @@ class Dialog {
 
   /** Runs one step at a time. After a failure, the user is back at the form. */
   async attempt (step, silence) {
-    if (this.isBusy) return
-    this.element.ariaBusy = this.isBusy = true
-    this.problem.textContent = ''
-    try {
-      await step()
-    } catch (failure) {
-      this.problem.textContent = plain(explain(failure, silence))
-      this.element.open ? this.showForm() : announce(h('span', { class: 'bad' }, this.problem.textContent))
-    } finally {
-      this.element.ariaBusy = this.isBusy = false
-    }
+    if (this.last.isBusy || await this.last.run(step, { silence })) return
+    this.element.open ? this.showForm() : announce(this.last.line)
   }
 }

@@ -38,8 +38,9 @@ function patch (parent, nodes) {
 
 function patchElement (old, next) {
   for (const { name } of [...old.attributes]) {
-    // The user opens and closes details.
-    if (name !== 'open' && !next.hasAttribute(name)) old.removeAttribute(name)
+    // The user opens and closes details, and an element may have the focus in place of a button that has gone.
+    const stays = name === 'open' || (name === 'tabindex' && old === document.activeElement)
+    if (!stays && !next.hasAttribute(name)) old.removeAttribute(name)
   }
   for (const { name, value } of next.attributes) {
     if (old.getAttribute(name) !== value) old.setAttribute(name, value)
@@ -50,7 +51,8 @@ function patchElement (old, next) {
 
 const quiet = (...children) => h('span', { class: 'quiet' }, children)
 const section = (title, ...children) => h('section', null, h('h2', null, title), children)
-const button = (text, onclick) => h('button', { type: 'button', onclick }, text)
+/** By its key, a button never turns into another one under the user's finger. A button whose text changes needs a key of its own. */
+const button = (text, onclick, key = text) => h('button', { type: 'button', onclick, 'data-key': `button ${key}` }, text)
 const head = (title, ...buttons) => h('div', { class: 'head' }, h('h1', null, title), h('div', { class: 'actions' }, buttons))
 const options = (texts, chosen) => Object.entries(texts).map(([value, text]) => h('option', { value, selected: value === chosen }, text))
 

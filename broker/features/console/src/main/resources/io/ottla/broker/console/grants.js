@@ -33,10 +33,7 @@ const QUOTA_UNITS = {
 
 const chosenOperations = fields => Object.keys(OPERATIONS).filter(name => fields[name].checked && !fields[name].disabled)
 
-const aclPreview = plan => [
-  table(aclColumns(), [...plan.add, ...plan.remove], JSON.stringify),
-  ...plan.warnings.map(warning => h('p', { class: 'warning' }, warning))
-]
+const aclPreview = plan => [table(aclColumns(), [...plan.add, ...plan.remove], JSON.stringify)]
 
 const aclCreation = user => ({
   path: 'acls',
@@ -129,7 +126,7 @@ const quotaChange = ({ entity, key, value }) => ({
   verb: 'Change the quota',
   fields: () => [
     choice('Quota', 'key', Object.fromEntries(Object.entries(QUOTA_UNITS).map(([name, unit]) => [name, `${name} (${unit})`])), key),
-    field('Limit on each broker', { name: 'value', value, inputmode: 'decimal', pattern: '[0-9]+([.][0-9]+)?', placeholder: 'none: remove the quota' }),
+    field('Limit on each broker', { name: 'value', value, placeholder: 'none: remove the quota' }),
     ...Object.keys(ENTITIES).flatMap(type => entityFields(type, entity[type]))
   ],
   adjust: fields => Object.keys(ENTITIES).forEach(type => {
@@ -141,7 +138,7 @@ const quotaChange = ({ entity, key, value }) => ({
     entity: Object.fromEntries(Object.keys(ENTITIES).filter(type => !fields[`by-${type}`].disabled && fields[`by-${type}`].value !== 'no')
       .map(type => [type, fields[type].disabled ? null : nameTypedIn(fields[type])])),
     key: fields.key.value,
-    value: fields.value.value || null
+    value: fields.value.value.trim() || null
   }),
   preview: plan => [
     h('p', null, `${plan.key} for `, clientsOf(plan)),

@@ -47,7 +47,7 @@ function resetOffer (it) {
 /** Tells how to end the warning about a stopped group, also where the console may not delete it. */
 function abandoned (it) {
   const tool = { share: 'kafka-share-groups', streams: 'kafka-streams-groups' }[it.type] ?? 'groups'
-  const command = () => h('code', null, `ottla ${tool} --bootstrap-server HOST:PORT --delete --group=${nameOf(it.name) === it.name ? shellWord(it.name) : 'NAME'}`)
+  const command = () => h('code', null, `ottla ${tool} --bootstrap-server HOST:PORT${me.user === null ? '' : ' --command-config FILE'} --delete --group=${nameOf(it.name) === it.name ? shellWord(it.name) : 'NAME'}`)
   return h('p', { class: 'none' }, it.memberCount === 0 && it.lag > 0 && mayOnGroup(it.name, 'DELETE') &&
     ['The group has no members. If it is no longer needed, delete it', canChange() ? '.' : [': ', command()]])
 }

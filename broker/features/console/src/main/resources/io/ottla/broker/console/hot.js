@@ -31,31 +31,27 @@ function heatOf (topic) {
 
 /** A part of a page: a button, and the report of the last search. */
 class HotSearch {
+  last = new LastAction()
+  report = null
+
   constructor (path) {
-    Object.assign(this, { path, isRunning: false, status: '', report: null })
+    this.path = path
   }
 
-  run = async () => {
-    if (this.isRunning) return
-    Object.assign(this, { isRunning: true, status: 'Sampling keys and clients. This takes a few seconds.', report: null })
-    refresh()
-    try {
-      this.report = await ask(this.path)
-      this.status = this.report.topics.length > 0 ? `Sampled at ${time(Date.now()).slice(0, 8)}` : 'No recent records. Search again while producers write.'
-    } catch (failure) {
-      this.status = explain(failure)
-    }
-    this.isRunning = false
-    refresh()
-  }
+  run = () => this.last.run(async () => {
+    this.report = null
+    redraw()
+    this.report = await ask(this.path)
+    return this.report.topics.length > 0 ? `Sampled at ${time(Date.now()).slice(0, 8)}` : 'No recent records. Search again while producers write.'
+  }, { busy: 'Sampling keys and clients. This takes a few seconds.' })
 
   button () {
     return button('Find hot keys', this.run)
   }
 
   show () {
-    return h('section', { class: 'heat', hidden: this.status === '' },
-      h('h2', null, 'Hot keys and clients ', h('span', { class: 'quiet', role: 'status' }, this.status)),
+    return h('section', { class: 'heat', hidden: this.last.line === null },
+      h('h2', null, 'Hot keys and clients'), this.last.show(),
       this.report?.topics.map(heatOf), this.report?.traffic && recentTraffic(this.report.traffic),
       this.report?.notes.map(note => h('p', { class: 'warning' }, note)))
   }

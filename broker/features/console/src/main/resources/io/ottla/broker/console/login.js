@@ -53,6 +53,7 @@ async function beginSignOn ({ target }) {
     problem.value = plain(explain(failure))
   }
   target.disabled = false
+  target.focus()
 }
 
 /** True if the OpenID provider has sent the browser back. */

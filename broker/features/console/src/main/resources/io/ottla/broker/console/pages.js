@@ -14,8 +14,10 @@ const more = (count, rest) => (count > 0 ? h('p', { class: 'none' }, `${whole.fo
 
 const sentence = it => (it.cause ? h('a', { href: `#/${it.cause}` }, plain(it.sentence)) : plain(it.sentence))
 
+const loginNote = command => command?.includes(' --command-config FILE') && h('p', { class: 'quiet' }, 'FILE stands for your client settings.')
+
 const remedy = it => (it.remedy ? h('div', { class: 'remedy' },
-  h('p', null, it.why ? quiet(plain(it.why), ' ') : null, plain(it.remedy)), it.command && h('p', null, h('code', null, it.command))) : null)
+  h('p', null, it.why ? quiet(plain(it.why), ' ') : null, plain(it.remedy)), it.command && h('p', null, h('code', null, it.command)), loginNote(it.command)) : null)
 
 const lesser = it => [h('p', { class: `state ${it.level}` }, sentence(it)), remedy(it)]
 

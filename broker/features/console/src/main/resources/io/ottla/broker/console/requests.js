@@ -63,10 +63,10 @@ async function request (path, options = {}) {
 const textIn = async answer => overNetwork((await answer).text())
 const ask = async (path, options) => JSON.parse(await textIn(request(`api/${path}`, options)))
 
-const postTo = (path, body) => request(path, { method: 'POST', headers: { 'X-Ottla-Console': '1' }, body })
+const postTo = (path, body, headers) => request(path, { method: 'POST', headers: { 'X-Ottla-Console': '1', ...headers }, body })
 
-/** Returns the answer as text. */
-const post = (path, body) => textIn(postTo(`api/${path}`, body))
+/** Returns the answer as text. The broker refuses the request if the browser's user is no longer that of the page. */
+const post = (path, body) => textIn(postTo(`api/${path}`, body, firstUser && { 'X-Ottla-User': firstUser }))
 
 async function failure (answer) {
   const { error } = await answer.json().catch(() => ({ error: `the console responded with ${answer.status}` }))

@@ -3,6 +3,9 @@
 
 /** A search pauses after this many matches. */
 const MATCHES_AT_ONCE = 100
+
+/** The most matches in the list, which is drawn each second. */
+const MATCHES_MAX = 1000
 const PROBLEMS_MAX = 20
 const UNAVAILABLE = 503
 
@@ -11,6 +14,7 @@ class TopicSearch {
   messages = []
   problems = []
   older = []
+  newer = []
   searched = 0
   withoutField = 0
   matchCount = 0
@@ -20,6 +24,9 @@ class TopicSearch {
 
   /** The place of the next step: empty before the first, and null after the last. */
   next = ''
+
+  /** The length of the list at which the search pauses. */
+  goal = MATCHES_AT_ONCE
 
   /** Ends the requests. Null unless the search runs. */
   running = null
@@ -31,8 +38,9 @@ class TopicSearch {
   run = async () => {
     if (this.running) return
     const { signal } = this.running = new AbortController()
-    if (this.messages.length >= MATCHES_AT_ONCE) this.messages = []
-    while (this.next !== null && this.messages.length < MATCHES_AT_ONCE && !signal.aborted) {
+    if (this.messages.length >= MATCHES_MAX) Object.assign(this, { messages: [], goal: MATCHES_AT_ONCE })
+    if (this.messages.length >= this.goal) this.goal += MATCHES_AT_ONCE
+    while (this.next !== null && this.messages.length < this.goal && !signal.aborted) {
       this.onchange()
       await this.step(signal)
     }
@@ -41,7 +49,7 @@ class TopicSearch {
 
   async step (signal) {
     try {
-      const query = parameters({ next: this.next, limit: MATCHES_AT_ONCE - this.messages.length })
+      const query = parameters({ next: this.next, limit: this.goal - this.messages.length })
       const answer = await ask(`${this.path}&${query}`, { signal })
       if (!signal.aborted) this.add(answer)
     } catch (failure) {
@@ -73,12 +81,13 @@ class TopicSearch {
   show () {
     const share = this.next === null ? 1 : this.passed / (this.passed + this.left) || 0
     const percent = `${Math.floor(100 * share)} %`
-    const isFull = this.messages.length >= MATCHES_AT_ONCE
+    const isFull = this.messages.length >= this.goal
+    const next = this.messages.length >= MATCHES_MAX ? 'Drop these, and find the next' : isFull ? 'Find the next' : 'Go on'
     const state = this.next === null ? 'Searched to the end' : `${this.running ? 'Searching' : isFull ? 'Paused' : 'Stopped'} at ${percent}`
     return h('div', { class: 'progress' },
       h('p', { role: 'status' }, `${state}: ${whole.format(this.matchCount)} found in ${some(this.searched, 'message')}`,
         this.matchCount > this.messages.length && quiet(`, the last ${this.messages.length} shown`), ' ', h('span', { class: 'bad' }, this.trouble)),
       bar(share, `${percent} searched`),
-      this.next !== null && (this.running ? button('Stop', this.stop) : button(isFull ? 'Find the next' : 'Go on', this.run)))
+      this.next !== null && (this.running ? button('Stop', this.stop, 'search') : button(next, this.run, 'search')))
   }
 }

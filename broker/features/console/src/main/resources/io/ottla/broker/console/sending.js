@@ -60,9 +60,12 @@ function headerParameter (line) {
   return ['escapedHeader', value === NULL_MARK ? escaped(name) : `${escaped(name)}:${escaped(value)}`]
 }
 
+const keyInField = message => inOneLine(editable(message.key)?.text ?? '')
+
 function fillForm (fields, message) {
   fields.hasKey.checked = message.key !== null
-  fields.key.value = inOneLine(editable(message.key)?.text ?? '')
+  fields.key.value = keyInField(message)
+  fields.to.value = message.partition
   fields.value.value = plain(editable(message.value)?.text ?? '')
   fields.tombstone.checked = message.value === null
   fields.headers.value = message.headers.map(headerLine).join('\n')
@@ -71,14 +74,87 @@ function fillForm (fields, message) {
   }
 }
 
-/** Returns the `query` and the `body` of a request for the message in the form, or else its `problem`. */
+/** Returns the `query` and the `body` of a request for the message in the form. */
 function readForm ({ hasKey, key, to, tombstone, headers, value, keyEncoding, valueEncoding }) {
-  if (!linesOf(headers).every(line => line.includes(':'))) return { problem: 'Write each header as name:value' }
+  if (!linesOf(headers).every(line => line.includes(':'))) throw wrongInput('Nothing was sent: write each header as name:value')
   const query = new URLSearchParams(linesOf(headers).map(headerParameter))
   hasKey.checked && query.set('key', unmarked(key.value))
   to.value !== '' && query.set(to.value in PARTITIONERS ? 'partitioner' : 'partition', to.value)
   tombstone.checked && query.set('tombstone', '')
   new URLSearchParams(`${keyEncoding.value}&${valueEncoding.value}`).forEach((text, name) => query.set(name, text))
-  if (String(query).length > QUERY_LENGTH_MAX) return { problem: 'The key and the headers are too long for the console. Nothing was sent' }
+  if (String(query).length > QUERY_LENGTH_MAX) throw wrongInput('Nothing was sent: the key and the headers are too long for the console')
   return { query, body: unmarked(value.value) }
+}
+
+/** The form on a topic's page. It says where its message will go. */
+class SendForm {
+  chosenEncodings = {}
+
+  /** The message that the form was filled with, if any. */
+  edited = null
+
+  /** True while the form chooses the partition: that of the edited message, as long as the key is the same. */
+  followsEdited = false
+
+  /** @param send gets a function that reads the form */
+  constructor (send) {
+    this.send = send
+  }
+
+  get fields () {
+    return document.querySelector('#send form')?.elements
+  }
+
+  edit (message) {
+    Object.assign(this, { edited: message, followsEdited: true })
+    // The form gets the choices for the message's schema.
+    redraw()
+    document.getElementById('send').open = true
+    fillForm(this.fields, message)
+    redraw()
+    this.fields.value.focus()
+  }
+
+  adjust = ({ target }) => {
+    const { hasKey, key, to, value, tombstone } = this.fields
+    if (target === key) hasKey.checked = true
+    if (target === value) tombstone.checked = false
+    if (target === to) this.followsEdited = false
+    if (this.followsEdited) {
+      const { edited } = this
+      const isSameKey = edited.key === null ? !hasKey.checked : hasKey.checked && key.value === keyInField(edited)
+      // A new tombstone goes to each partition that has the key.
+      to.value = isSameKey && !(tombstone.checked && edited.value !== null) ? edited.partition : ''
+    }
+    document.querySelector('#send .destination').replaceChildren(this.destination())
+  }
+
+  destination () {
+    if (!this.fields || this.fields.to.length <= 2) return ''
+    const { hasKey, to, tombstone } = this.fields
+    if (/^\d/.test(to.value)) return `Goes to partition ${to.value}${this.followsEdited ? `, like message ${placeOf(this.edited)}` : ''}.`
+    if (!hasKey.checked) return 'Goes to any partition.'
+    return `Goes to the partition of its key${tombstone.checked ? ', and to all others that have the key' : ''}.`
+  }
+
+  submit = event => {
+    event.preventDefault()
+    this.send(() => readForm(this.fields))
+  }
+
+  show (partitions, encodings) {
+    const details = document.getElementById('sending').content.firstElementChild.cloneNode(true)
+    const form = Object.assign(details.querySelector('form'), { onsubmit: this.submit, oninput: this.adjust })
+    const { to, hasKey, key, value } = form.elements
+    choices(partitions, 'by key').flat().forEach(choice => to.append(choice))
+    if (partitions.length > 1) to.firstChild.after(...options(PARTITIONERS))
+    const [ofKey, ofValue] = ['key', 'value'].map(name => encodingChoice(name, encodings, this.edited, this.chosenEncodings))
+    Object.assign(details.querySelector('.encodings'), { onchange: redraw }).append(ofKey.element, ofValue.element)
+    // A field shows its default only until the user types.
+    key.defaultValue = inOneLine(ofKey.sample)
+    hasKey.defaultChecked = ofKey.sample !== ''
+    value.defaultValue = plain(laidOut(ofValue.sample))
+    details.querySelector('.destination').append(this.destination())
+    return details
+  }
 }

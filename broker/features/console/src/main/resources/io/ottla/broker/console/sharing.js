@@ -11,8 +11,7 @@ function linkQuery ({ find, where, partition, from, at }, isWhole) {
 function wantedIn (query) {
   const number = (name, pattern = /^\d+$/) => pattern.exec(query.get(name))?.[0] ?? ''
   const [ms, offset] = [number('time', /^\d{1,14}$/), number('offset')]
-  const local = at => new Date(at - 60000 * new Date(at).getTimezoneOffset()).toISOString().slice(0, 19)
-  const start = ms ? { from: 'time', at: local(Number(ms)) } : { from: offset ? 'offset' : 'newest', at: offset }
+  const start = ms ? { from: 'time', at: localIso(Number(ms)).slice(0, 19) } : { from: offset ? 'offset' : 'newest', at: offset }
   return { find: query.get('find') ?? '', where: query.get('where') ?? '', partition: number('partition'), ...start }
 }
 

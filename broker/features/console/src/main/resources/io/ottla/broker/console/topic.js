@@ -13,7 +13,10 @@ const HOT_FACTOR = 3
 /** The status of a message that fits no schema of its topic. */
 const NEEDS_SCHEMA = 409
 
+const NO_MESSAGES = { messages: [], problems: [], older: [], newer: [] }
+
 const placeOf = message => `${message.partition}:${message.offset}`
+const isPartial = found => found.older.length > 0 || found.newer.length > 0 || found.problems.length > 0 || Boolean(found.next)
 const canSendTo = topic => writes !== 'none' && mayOnTopic(topic, 'WRITE')
 
 /** The record of a letter without a copy is read from its topic. */
@@ -67,8 +70,13 @@ function mirror ({ mirror: it, partitionCount }) {
 
 class Topic {
   encodings = []
-  chosenEncodings = {}
   facts = {}
+  last = new LastAction()
+  form = new SendForm(read => this.post(read))
+
+  /** The messages in the list. They stay while others are asked for, which makes them outdated. */
+  found = NO_MESSAGES
+  isOutdated = true
 
   /** The places of the messages that the user has opened. Only these get colours in full, since the page is drawn each second. */
   opened = new Set()
@@ -79,15 +87,16 @@ class Topic {
   /** @param link the query of a link to a search */
   constructor (name, link = new URLSearchParams()) {
     const address = `topics/${part(name)}`
-    Object.assign(this, { title: name, address, path: () => address, ends: '', isSettled: false, readAt: 0, settingsAt: 0, wishes: 0, notice: '' })
+    Object.assign(this, { title: name, address, path: () => address, ends: '', isSettled: false, readAt: 0, settingsAt: 0, wishes: 0 })
     this.search = new HotSearch(`${address}/hot`)
     this.history = new HistoryGraphs(`${address}/history`)
     this.views = viewsOf(name)
     this.wanted = { ...wantedIn(link), follow: true }
+    this.turn = String(new URLSearchParams([...link].filter(([name]) => name === 'before' || name === 'after')))
     this.isScanDue = link.has('all')
   }
 
-  resources = () => [this.title, ...this.found?.messages.flatMap(message => message.deadLetterOf?.topic ?? []) ?? []].map(name => ['topic', name])
+  resources = () => [this.title, ...this.found.messages.flatMap(message => message.deadLetterOf?.topic ?? [])].map(name => ['topic', name])
   may = (...operations) => mayOnTopic(this.title, ...operations)
   canSend = () => canSendTo(this.title) && !this.latest.internal && !this.latest.mirror
 
@@ -97,7 +106,9 @@ class Topic {
     // A topic that was deleted and created again has another id, and other messages at the same offsets.
     if (it.id !== this.id) {
       this.leave()
-      Object.assign(this, { id: it.id, before: [], found: null, wishes: this.wishes + 1, settingsAt: 0, complete: new Map(), notice: '' })
+      this.last.clear()
+      if (this.id !== undefined) Object.assign(this, { turn: '', found: NO_MESSAGES })
+      Object.assign(this, { id: it.id, isOutdated: true, wishes: this.wishes + 1, settingsAt: 0, complete: new Map() })
       if (this.history) this.history.askedAt = 0
       if (this.wanted.partition >= it.partitionCount) this.wanted.partition = ''
     }
@@ -111,69 +122,62 @@ class Topic {
     // A change may have deleted the messages that are shown.
     if (this.changedAt !== changedAt) {
       this.leave()
-      Object.assign(this, { changedAt, found: null })
+      Object.assign(this, { changedAt, isOutdated: true })
     }
     if (this.isScanDue && page === this && this.may('READ')) this.searchAll()
     if (this.scan) return
     // New messages would push one that is being read out of sight.
     const isReading = () => main.querySelector('.message[open]') !== null
-    const follows = this.wanted.follow && this.wanted.from === 'newest' && this.before.length === 0 && !isReading()
+    const follows = this.wanted.follow && this.wanted.from === 'newest' && this.turn === '' && !isReading()
     const ends = it.partitions.map(one => one.endOffset).join()
     // A kept answer may lack the newest messages. Later, retention deletes messages without changing the ends.
     const isOld = Date.now() > this.readAt + (this.isSettled ? 15 * INTERVAL_MS : KEPT_MS)
-    if (this.found === null || (follows && ((ends !== this.ends && !this.found.refused) || isOld))) {
-      const isSettled = this.found !== null && ends === this.ends
+    if (this.isOutdated || (follows && ((ends !== this.ends && !this.found.refused) || isOld))) {
+      const isSettled = !this.isOutdated && ends === this.ends
       const { wishes } = this
       const found = await this.read()
       // Meanwhile, the user may have asked for something else, or opened a message.
-      if (wishes === this.wishes && (this.found === null || !isReading())) Object.assign(this, { found, ends, isSettled, readAt: Date.now() })
+      if (wishes === this.wishes && (this.isOutdated || !isReading())) Object.assign(this, { found, isOutdated: false, ends, isSettled, readAt: Date.now() })
     }
   }
 
-  query () {
+  /** @param turn the places before or after which the messages lie, once the user has paged */
+  query (turn = '') {
     const { wanted } = this
     // The broker keeps answers by their address. With the id, it gives none about a deleted topic of the same name.
     const query = { id: this.id, partition: wanted.partition, find: wanted.find, where: wanted.where }
-    if (wanted.from !== 'newest' && this.before.length === 0) {
-      query[wanted.from] = (wanted.from === 'time' ? Date.parse(wanted.at) : wanted.at) || 0
-    }
+    if (turn !== '') return `${parameters(query)}&${turn}`
+    if (wanted.from !== 'newest') query[wanted.from] = (wanted.from === 'time' ? Date.parse(wanted.at) : wanted.at) || 0
     return parameters(query)
   }
 
-  read () {
-    const places = this.before.map(place => `&before=${placeOf(place)}`).join('')
-    return this.messages(this.query() + places)
+  async read () {
+    const [query, isSearch] = [this.query(this.turn), Boolean(this.wanted.find || this.wanted.where)]
+    return { ...await this.messages(query), query, isSearch }
   }
 
   /** A wrong condition, or the lack of a right, leaves the rest of the page as it is. */
   messages (query) {
-    if (!this.may('READ')) return { messages: [], problems: ['You may not read the messages of this topic.'], older: [], refused: true }
+    if (!this.may('READ')) return { ...NO_MESSAGES, problems: ['You may not read the messages of this topic.'], refused: true }
     return ask(`${this.address}/messages?${query}`).catch(failure => {
       if (failure.status !== 400 && failure.status !== 403) throw failure
-      return { messages: [], problems: [failure.message], older: [], refused: failure.message }
+      return { ...NO_MESSAGES, problems: [failure.message], refused: failure.message }
     })
   }
 
   searchAll = () => {
     this.leave()
-    Object.assign(this, { before: [], wishes: this.wishes + 1, notice: '', isScanDue: false })
-    this.found = this.scan = new TopicSearch(`${this.address}/search?${this.query()}`, this.redraw)
+    this.last.clear()
+    Object.assign(this, { turn: '', wishes: this.wishes + 1, isOutdated: false, isScanDue: false })
+    this.found = this.scan = new TopicSearch(`${this.address}/search?${this.query()}`, redraw)
     this.showInAddress()
     this.scan.run()
   }
 
   showInAddress () {
-    if (page === this) history.replaceState(null, '', `#/${this.address}?${linkQuery(this.wanted, this.scan !== null)}`.replace(/\?$/, ''))
+    const query = [linkQuery(this.wanted, this.scan !== null), this.turn].filter(Boolean).join('&')
+    if (page === this) history.replaceState(null, '', `#/${this.address}?${query}`.replace(/\?$/, ''))
   }
-
-  /** Shows the notice that a task returns, or its failure. */
-  async tell (task) {
-    this.notice = await task.catch(failure => h('span', { class: 'warning' }, plain(explain(failure))))
-    this.redraw()
-  }
-
-  /** Shows a change of the page's own state, without asking the broker. */
-  redraw = () => { page === this && this.found && draw(this.show(this.latest)) }
 
   /** Ends the search through the whole topic. */
   leave () {
@@ -181,90 +185,80 @@ class Topic {
     this.scan = null
   }
 
-  look (before) {
+  look (turn) {
     this.leave()
-    Object.assign(this, { before, found: null, wishes: this.wishes + 1 })
+    Object.assign(this, { turn, isOutdated: true, wishes: this.wishes + 1 })
     this.showInAddress()
+    redraw()
     refresh()
   }
 
   change = event => {
     this.wanted[event.target.name] = event.target.type === 'checkbox' ? event.target.checked : event.target.value
     this.wanted.at = event.target.name === 'from' ? '' : this.wanted.at
-    this.look([])
+    this.last.clear()
+    this.look('')
   }
 
-  choose (partition) {
-    const select = main.querySelector('[name=partition]')
-    if (!select) return
-    select.value = select.value === String(partition) ? '' : partition
-    this.change({ target: select })
-    select.scrollIntoView({ block: 'center' })
+  /** Chooses a value in a field of the search, as the user would. */
+  select (name, value) {
+    const target = main.querySelector(`[name=${name}]`)
+    if (!target) return
+    target.value = value
+    this.change({ target })
+    target.scrollIntoView({ block: 'center' })
   }
 
-  async post (query, body) {
-    try {
-      const sent = JSON.parse(await post(`${this.address}/messages?${query}`, body))
-      this.notice = sent.topic
+  choose = partition => this.select('partition', this.wanted.partition === String(partition) ? '' : partition)
+
+  /** @param read returns the `query` and the `body` of the request. Plain bytes call it anew, since the user may have edited the form */
+  post (read, plainBytes = '') {
+    return this.last.run(async () => {
+      const { query, body } = read()
+      const sent = JSON.parse(await post(`${this.address}/messages?${query}${plainBytes}`, body).finally(() => page === this && !this.scan && this.look(this.turn)))
+      return [sent.topic
         ? ['Sent back as ', messageLink(sent), sent.fromCopy && ", from the letter's copy, which lacks the record's headers"]
-        : `Stored in partition ${sent.partition} at offset ${whole.format(sent.offset)}`
-      if (sent.doubts) this.notice = [this.notice, '. ', h('span', { class: 'warning' }, plain(sent.doubts.join(' ')))]
-    } catch (failure) {
-      this.notice = h('span', { class: 'warning' }, plain(explain(failure, 'The broker did not respond. The message may have been stored')))
-      if (failure.status === NEEDS_SCHEMA) {
-        this.refused = { query, body }
-        this.notice = [this.notice, ' ', button('Send as plain bytes', this.sendPlain)]
-      }
-    }
-    this.scan ? this.redraw() : this.look(this.before)
-  }
-
-  sendPlain = () => {
-    const { refused } = this
-    this.refused = null
-    if (refused) this.post(`${refused.query}&plain`, refused.body)
-  }
-
-  send = event => {
-    event.preventDefault()
-    const { query, body, problem } = readForm(event.target.elements)
-    if (!problem) return this.post(query, body)
-    this.notice = problem
-    refresh()
+        : `Stored in partition ${sent.partition} at offset ${whole.format(sent.offset)}`,
+      sent.doubts && ['. ', h('span', { class: 'warning' }, plain(sent.doubts.join(' ')))]]
+    }, {
+      busy: 'Sending…',
+      silence: 'The broker did not respond. The message may have been stored: look before you send it again.',
+      remedy: failure => failure.status === NEEDS_SCHEMA && button('Send as plain bytes', () => this.post(read, '&plain'))
+    })
   }
 
   edit (message) {
-    this.edited = message
-    this.redraw()
-    const details = document.getElementById('send')
-    const fields = details.querySelector('form').elements
-    details.open = true
-    fillForm(fields, message)
-    fields.value.focus()
+    this.last.clear()
+    this.form.edit(message)
   }
+
+  /** A search that is only typed begins when its field loses the focus. So the list may not have its matches yet. */
+  save = () => this.last.run(async () => {
+    const found = this.isOutdated ? await this.read() : this.found
+    if (found.messages.length === 0) throw wrongInput('Nothing was saved: the search has found no message')
+    return [await saveMessages(this.title, found.messages, this.readWhole), isPartial(found) && ' They are from a part of the topic.']
+  }, { busy: 'Saving…' })
 
   readWhole = async message => {
     const answer = await ask(`${this.address}/messages?id=${this.id}&partition=${message.partition}&offset=${message.offset}&limit=1&bytes=1048576`)
     return answer.messages.find(one => one.offset === message.offset)
   }
 
-  async showAll (message) {
-    try {
+  showAll (message) {
+    return this.last.run(async () => {
       const found = await this.readWhole(message)
-      if (found) this.complete.set(placeOf(message), found)
-      this.notice = found ? '' : `Message ${placeOf(message)} can no longer be read`
-    } catch (failure) {
-      this.notice = explain(failure)
-    }
-    refresh()
+      if (!found) return `Message ${placeOf(message)} can no longer be read`
+      this.complete.set(placeOf(message), found)
+    })
   }
 
   again (message) {
-    if (confirm(`Send message ${placeOf(message)} once more?`)) this.post(`again=${placeOf(message)}`, '')
+    if (confirm(`Send message ${placeOf(message)} once more, to partition ${message.partition}?`)) this.post(() => ({ query: `again=${placeOf(message)}` }))
   }
 
   back (message) {
-    if (confirm(`Send this record back to ${message.deadLetterOf.topic}? All groups that read the topic get it.`)) this.post(`back=${placeOf(message)}`, '')
+    const { topic, partition } = message.deadLetterOf
+    if (confirm(`Send this record back to ${topic}, partition ${partition}? All groups that read the topic get it.`)) this.post(() => ({ query: `back=${placeOf(message)}` }))
   }
 
   /** Marks a key or value that is decoded, perhaps wrongly, or that is shown as it is stored where others are decoded. All may look like JSON. */
@@ -280,11 +274,10 @@ class Topic {
     const { Keys, Values, Headers } = this.views
     const isPart = message.moreHeaders > 0 || inView(message.key, Keys)?.cut || inView(message.value, Values)?.cut
     const hasMore = isPart && !this.complete.has(placeOf(message))
-    const showsKey = message.key !== null && (Keys !== 'auto' || namesSchema(message.key))
     const isOpen = open || this.opened.has(placeOf(message))
     const ontoggle = event => {
       this.opened[event.target.open ? 'add' : 'delete'](placeOf(message))
-      this.redraw()
+      redraw()
     }
     return h('details', { class: 'message', open, 'data-key': `message ${this.id} ${placeOf(message)}`, ontoggle: open ? null : ontoggle },
       h('summary', null,
@@ -292,7 +285,7 @@ class Topic {
         this.schemaMark(message, 'key', Keys), this.schemaMark(message, 'value', Values),
         h('span', { class: 'key foreign' }, message.key === null ? null : payloadLine(message.key, Keys)),
         h('span', { class: 'value foreign' }, preview(message, Values))),
-      h('div', null, showsKey && [quiet('Key'), schemaNote(message.key), fullPayload(message.key, Keys, isOpen), quiet('Value')], schemaNote(message.value)),
+      h('div', null, message.key !== null && [quiet('Key'), schemaNote(message.key), fullPayload(message.key, Keys, isOpen), quiet('Value')], schemaNote(message.value)),
       fullPayload(message.value, Values, isOpen),
       message.headers.length === 0 ? null : table([['Header', header => [plain(header.name), cutMark(header)]],
         ['Value', header => headerValue(header.value, Headers)]],
@@ -301,7 +294,7 @@ class Topic {
       h('p', { class: 'none' }, isPart && !hasMore && 'The console shows only a part of this message. A consumer can read all of it.'),
       h('p', { class: 'actions' },
         canSendBack(message) && button('Send back', () => this.back(message)),
-        hasMore ? button(`Show all ${bytes(message.value?.bytes ?? 0)}`, () => this.showAll(message)) : null,
+        hasMore ? button(`Show all ${bytes(sum([message.key, message.value], it => it?.bytes ?? 0))}`, () => this.showAll(message)) : null,
         this.canSend() && button('Send again', () => this.again(message)), this.canSend() && canEdit(message) ? button('Edit and send', () => this.edit(message)) : null))
   }
 
@@ -314,29 +307,34 @@ class Topic {
       h('label', null, 'From', h('select', { name: 'from', onchange: change }, options({ newest: 'the newest', time: 'a time', offset: 'an offset' }, wanted.from))),
       h('label', { 'data-key': wanted.from }, {
         newest: [h('input', { name: 'follow', type: 'checkbox', checked: wanted.follow, onchange: change }), 'follow'],
-        time: ['Time', h('input', { name: 'at', type: 'datetime-local', value: wanted.at, step: 1, onchange: change })],
+        time: [`Time in ${TIME_ZONE}`, h('input', { name: 'at', type: 'datetime-local', value: wanted.at, step: 1, onchange: change })],
         offset: ['Offset', h('input', { name: 'at', type: 'number', value: wanted.at, min: 0, onchange: change })]
       }[wanted.from]),
-      h('div', { class: 'actions' }, button('Search the whole topic', this.searchAll), button('Copy link', () => this.tell(copyLink())),
-        messages.length > 0 && button(`Save ${some(messages.length, 'message')}`,
-          () => this.tell(saveMessages(this.title, messages, this.readWhole)))))
+      h('div', { class: 'actions' }, button('Search the whole topic', this.searchAll), button('Copy link', () => this.last.run(copyLink)),
+        messages.length > 0 && button(`Save ${some(messages.length, 'message')}`, this.save, 'Save')))
   }
 
-  showSending (it) {
-    const details = document.getElementById('sending').content.firstElementChild.cloneNode(true)
-    const { to, hasKey, key, value } = details.querySelector('form').elements
-    details.querySelector('form').onsubmit = this.send
-    choices(it.partitions, 'by key').flat().forEach(choice => to.append(choice))
-    if (it.partitions.length > 1) to.firstChild.after(...Object.entries(PARTITIONERS).map(([value, text]) => h('option', { value }, text)))
-    const [ofKey, ofValue] = ['key', 'value'].map(name => encodingChoice(name, this.encodings, this.edited, this.chosenEncodings))
-    Object.assign(details.querySelector('.encodings'), { onchange: this.redraw }).append(ofKey.element, ofValue.element)
-    // A field shows its default only until the user types.
-    key.defaultValue = inOneLine(ofKey.sample)
-    hasKey.defaultChecked = ofKey.sample !== ''
-    value.defaultValue = plain(laidOut(ofValue.sample))
-    key.oninput = event => { event.target.form.elements.hasKey.checked = true }
-    value.oninput = event => { event.target.form.elements.tombstone.checked = false }
-    return details
+  showSending = it => this.form.show(it.partitions, this.encodings)
+
+  /** Says how much a search has covered. */
+  showExtent () {
+    const { found, found: { messages, searched } } = this
+    if (this.scan || found.refused || searched === undefined || (searched === 0 && found.problems.length > 0)) return null
+    if (!found.isSearch || (searched === 0 && !isPartial(found))) return messages.length === 0 && 'No messages here'
+    return isPartial(found)
+      ? h('span', { class: 'warning' }, `Found ${some(messages.length, 'message')} in a part of the topic. To find all, search the whole topic.`)
+      : `Found ${messages.length} of all ${some(searched, 'message')}${this.wanted.partition === '' ? '' : ` in partition ${this.wanted.partition}`}`
+  }
+
+  showPaging () {
+    const { found: { older, newer } } = this
+    const paging = (text, onclick) => Object.assign(button(text, onclick), { className: 'paging' })
+    const turnTo = (name, places) => () => {
+      this.last.clear()
+      this.look(places.map(place => `${name}=${placeOf(place)}`).join('&'))
+    }
+    return h('p', { class: 'actions' }, older.length > 0 && paging('Older', turnTo('before', older)), newer.length > 0 && paging('Newer', turnTo('after', newer)),
+      (this.turn !== '' || this.scan || this.wanted.from !== 'newest') && button('Newest', () => this.select('from', 'newest')))
   }
 
   showPartitions (it) {
@@ -379,7 +377,7 @@ class Topic {
   }
 
   show (it) {
-    const { found, before, facts } = this
+    const { found, facts } = this
     return [
       head(this.title, this.offers(it)),
       figures(['Records', recordCount(it, facts)], ['Records in', perS(it.recordsPerS)], sizeFigure(it),
@@ -389,16 +387,16 @@ class Topic {
       this.search.show(),
       mirror(it),
       section('Messages', this.may('READ') && [this.showFilter(it), viewChoice(this.views)], this.canSend() && this.showSending(it),
-        h('p', { role: 'status' }, this.notice),
+        this.last.show(),
         h('div', null, this.scan?.show()),
+        h('p', { class: 'none' }, this.showExtent()),
         h('div', null, found.problems.map(problem => h('p', { class: 'warning' }, problem))),
         h('p', { class: found.withoutField === found.searched ? 'warning' : 'none' }, found.withoutField > 0 &&
           `A field of the condition is missing, or cannot be decoded, in ${some(found.withoutField, 'message')}`),
-        h('div', { class: 'messages many' }, found.messages.map(message => this.showMessage(this.complete.get(placeOf(message)) ?? message))),
-        h('p', { class: 'none' }, this.scan || found.messages.length > 0 || found.refused || (found.searched === 0 && found.problems.length > 0) ? null
-          : found.searched === 0 ? 'No messages here ' : `None of the ${whole.format(found.searched)} messages that were searched matches `,
-          found.older.length > 0 ? h('button', { type: 'button', onclick: () => this.look(found.older) }, 'Older') : null, ' ',
-          before.length > 0 || this.scan ? h('button', { type: 'button', onclick: () => this.look([]) }, 'Newest') : null)),
+        // Another page of messages is another element, which begins at its top.
+        h('div', { 'aria-busy': String(this.isOutdated) }, h('div', { class: 'messages many', 'data-key': found.query ?? 'search' },
+          found.messages.map(message => this.showMessage(this.complete.get(placeOf(message)) ?? message)))),
+        this.showPaging()),
       this.history.show(),
       this.showPartitions(it),
       tiers(it),
@@ -430,12 +428,12 @@ class Message extends Topic {
     return [
       h('h1', null, topicLink(this.title), ' ', quiet(placeOf(place))),
       viewChoice(this.views),
-      h('p', { role: 'status' }, this.notice),
       h('div', null, found.problems.map(problem => h('p', { class: 'warning' }, problem)),
-        found.problems.length === 0 && message?.offset !== place.offset && h('p', { class: 'warning' }, 'There is no message at this offset.', message && ' This is the next one.')),
+        found !== NO_MESSAGES && found.problems.length === 0 && message?.offset !== place.offset && h('p', { class: 'warning' }, 'There is no message at this offset.', message && ' This is the next one.')),
       h('div', { class: 'messages' }, message && this.showMessage(this.complete.get(placeOf(message)) ?? message, true)),
       h('p', null, message && ['Next: ', messageLink({ ...place, topic: this.title, offset: message.offset + 1 })]),
-      this.canSend() && this.showSending(it)
+      this.canSend() && this.showSending(it),
+      this.last.show()
     ]
   }
 }

@@ -23,12 +23,23 @@ function span (ms) {
   return `${ms < 10 * size ? tenths.format(ms / size) : Math.round(ms / size)} ${unit}`
 }
 
+/** The browser's time zone, in which the console shows and reads all times. */
+const TIME_ZONE = new Intl.DateTimeFormat().resolvedOptions().timeZone
+
+/** A time in the browser's zone, such as 2026-01-31T12:00:00.000. */
+const localIso = ms => new Date(ms - 60000 * new Date(ms).getTimezoneOffset()).toISOString().slice(0, -1)
+
+/** A time that a change acts on, in words that mean the same to a reader in any zone. */
+function zonedTime (ms) {
+  const [local, utc] = [localIso(ms), new Date(ms).toISOString()].map(iso => iso.replace(/T(.{8}).*/, ' $1'))
+  return local === utc ? `${utc} UTC` : `${local} in ${TIME_ZONE}, which is ${utc} UTC`
+}
+
 /** The time of day, after the date if that is not today. Producers may set any number. */
 function time (ms) {
   if (ms < 0 || ms > 8e15) return ms < 0 ? 'no time' : String(ms)
-  const local = at => new Date(at - 60000 * new Date(at).getTimezoneOffset()).toISOString().slice(0, -1).split('T')
-  const [day, hour] = local(ms)
-  return day === local(Date.now())[0] ? hour : `${day} ${hour}`
+  const [day, hour] = localIso(ms).split('T')
+  return localIso(Date.now()).startsWith(day) ? hour : `${day} ${hour}`
 }
 
 /** Stands for what the user may not know. The broker sends null for it. */
