@@ -38,6 +38,7 @@ nav:
       - Testing: testing.md
       - Test control: test-control.md
       - Groups: groups.md
+      - Dead letters: dead-letters.md
       - Transactions: transactions.md
       - Schema registry: schemas.md
       - Write records by a schema: encoding.md

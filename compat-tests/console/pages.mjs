@@ -10,6 +10,7 @@ import { actionCases } from './actions.mjs'
 import { contentCases } from './content.mjs'
 import { historyCases } from './history.mjs'
 import { fits } from './layout.mjs'
+import { letterCases } from './letters.mjs'
 import { rejectParcel, startBroker, startLoad } from './load.mjs'
 import { schemaCases } from './schemas.mjs'
 
@@ -163,6 +164,7 @@ waiting.push(check('messages arrive by themselves, but not while one is being re
   await page.waitForFunction(old => document.querySelector('.message').dataset.key !== old, await first())
 })))
 
+waiting.push(...Object.entries(letterCases(load, onPage, fits)).map(([name, run]) => check(name, run)))
 waiting.push(...Object.entries(actionCases(load, onPage, fits)).map(([name, run]) => check(name, run)))
 
 waiting.push((async () => {

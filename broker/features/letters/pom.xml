@@ -22,10 +22,5 @@
       <artifactId>ottla-broker-part</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <dependency>
-      <groupId>io.ottla</groupId>
-      <artifactId>ottla-broker-mirror</artifactId>
-      <version>${project.version}</version>
-    </dependency>
   </dependencies>
 </project>

@@ -25,7 +25,15 @@ final class CommandCases {
     private CommandCases() {}
 
     static List<Case> all() {
-        return Stream.of(surveys(), topicsAndGroups(), access(), records(), kafkasTools(), moves(), TeamCases.all())
+        return Stream.of(
+                        surveys(),
+                        topicsAndGroups(),
+                        access(),
+                        records(),
+                        kafkasTools(),
+                        moves(),
+                        TeamCases.all(),
+                        LetterCases.all())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -164,13 +172,13 @@ final class CommandCases {
         return " --schema-registry " + site.registry();
     }
 
-    private static String newTopic(Site site) throws Exception {
+    static String newTopic(Site site) throws Exception {
         String name = site.newName();
         site.stock().create(List.of(Requests.topic(name, site.scaled(3))));
         return name;
     }
 
-    private static Path lines(Site site) throws Exception {
+    static Path lines(Site site) throws Exception {
         return site.file(site.each(Stock.RECORDS, "\n", "{\"total\":#}"));
     }
 

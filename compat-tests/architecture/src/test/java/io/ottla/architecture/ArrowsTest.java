@@ -33,6 +33,7 @@ class ArrowsTest {
             "console",
             "monitoring",
             "provision",
+            "letters",
             "mirror",
             "status",
             "tier",

@@ -28,6 +28,7 @@ record ShortFormUser(List<String> connection) {
                     case "groups" -> new GroupStepsProgram(out, err);
                     case "__guard" -> new GuardProgram(out, err);
                     case "teams" -> new TeamsProgram(out, err);
+                    case "dead-letters" -> new DeadLettersProgram(out, err);
                     case "acls" -> new AclsProgram(out, err);
                     default -> new UsersProgram(new ByteArrayInputStream(input.getBytes(UTF_8)), out, err);
                 },

@@ -68,6 +68,7 @@ final class CostlyRoutes {
                 get("topics/NAME/messages", "topics/large/messages?limit=1&bytes=1048576"),
                 get("topics/NAME/messages", "topics/wide/messages?limit=200&find=key"),
                 get("topics/NAME/search", "topics/large/search?limit=200&find=key"),
+                get("topics/NAME/letters", "topics/large/letters"),
                 get("topics/NAME/encodings", "topics/topic-0/encodings"),
                 get("topics/NAME/hot", "topics/wide/hot"),
                 get("hot", "hot"),
@@ -101,6 +102,7 @@ final class CostlyRoutes {
                 post("topics", "topics", "{'name':'new','partitions':1000}"),
                 post("topics/NAME/deletion", "topics/wide/deletion", "{}"),
                 post("topics/NAME/emptying", "topics/wide/emptying", "{}"),
+                post("topics/NAME/replay", "topics/large/replay", "{'to':'wide'}"),
                 post("topics/NAME/partitions", "topics/wide/partitions", "{'partitions':2000}"),
                 post("topics/NAME/settings", "topics/wide/settings", "{'name':'retention.ms','value':'1'}"),
                 post(

@@ -76,7 +76,8 @@ class QueuesTest {
                     .doesNotContain("__dlq");
             var group =
                     admin.describeShareGroups(List.of("workers")).all().get().get("workers");
-            Scrapes.await(cluster.broker(group.coordinator().id()), "ottla_group_lag_records" + LABELS + 2);
+            // The transaction that marks the letter as replayed ends with a marker, which takes an offset.
+            Scrapes.await(cluster.broker(group.coordinator().id()), "ottla_group_lag_records" + LABELS + 3);
 
             String plan = ConsoleUser.of(first)
                     .preview("groups/workers/offsets", "{'to':'latest'}")
@@ -84,8 +85,8 @@ class QueuesTest {
             assertThat(ConsoleUser.of(leader)
                             .apply("groups/workers/offsets", plan)
                             .body())
-                    .contains("\"from\":0,\"to\":5");
-            await(leader, "/api/groups/workers", "\"committed\":5,\"lag\":0,");
+                    .contains("\"from\":0,\"to\":6");
+            await(leader, "/api/groups/workers", "\"committed\":6,\"lag\":0,");
         }
     }
 

@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.node.Traffic;
-import io.ottla.storage.TopicPartition;
-import io.ottla.wire.batch.BatchRecord;
 import java.net.http.HttpResponse;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -98,9 +95,18 @@ class SendBackTest {
     }
 
     @Test
-    void aLetterIsNotAboutANewerRecord() {
-        var letter = new DeadLetter(new BatchRecord(0, 5, null, null, List.of()), new TopicPartition("t", 0), 0);
+    void aLetterThatIsSentBackCountsAsReplayed() throws Exception {
+        String letter = offsetIn(user.post(
+                "/api/topics/t/messages?" + headers("t", "0", "999") + "&header=__dlq.errors.message:single", "gone"));
+        String back = MESSAGES + "back=0:" + letter;
+        assertThat(user.get("/api/topics/t/letters").body())
+                .contains("single\",\"source\":\"t\",\"group\":\"\",\"waiting\":1");
 
-        assertThat(letter.isAbout(new BatchRecord(0, 6, null, null, List.of()))).isFalse();
+        assertThat(user.post(back + "&once", "").statusCode()).isEqualTo(200);
+
+        assertThat(user.get("/api/topics/t/letters").body())
+                .contains("single\",\"source\":\"t\",\"group\":\"\",\"waiting\":0");
+        assertThat(user.post(back + "&once", "").statusCode()).isEqualTo(422);
+        assertThat(user.post(back, "").body()).contains("offset", "replayed before");
     }
 }

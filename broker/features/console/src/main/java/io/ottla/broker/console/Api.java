@@ -10,6 +10,7 @@ import io.ottla.broker.console.history.Recorder;
 import io.ottla.broker.console.history.TrafficPages;
 import io.ottla.broker.console.request.Body;
 import io.ottla.broker.console.request.Caller;
+import io.ottla.broker.console.request.Fields;
 import io.ottla.broker.console.request.Query;
 import io.ottla.broker.console.request.Refusal;
 import io.ottla.broker.console.request.Route;
@@ -64,6 +65,8 @@ import java.util.function.Supplier;
  *   GET  /api/topics/NAME/messages      see {@link MessageWindow}
  *   GET  /api/topics/NAME/search        the same, and next; see {@link TopicSearch}
  *   GET  /api/topics/NAME/encodings
+ *   GET  /api/topics/NAME/letters       next; see {@link LetterPages}
+ *   POST /api/topics/NAME/replay        apply
  *   POST /api/topics/NAME/messages      see {@link MessageSender}
  *   GET  /api/groups                    find, limit
  *   GET  /api/groups/NAME
@@ -202,6 +205,7 @@ final class Api {
                 yield shared.get(address, () -> asClient(reading));
             }
             case "topics/NAME/search" -> search(name, query, schemas);
+            case "topics/NAME/letters" -> letters(name, query);
             case "topics/NAME/encodings" ->
                 alone(() -> encodings(name, schemas)).toBytes();
             case "topics/NAME/hot" ->
@@ -279,6 +283,10 @@ final class Api {
         return asClient(client ->
                         new TopicSearch(client, topic, window, () -> decoder(schemas)).step(next, produces::sum))
                 .toBytes();
+    }
+
+    private byte[] letters(String topic, Query query) throws Exception {
+        return asClient(client -> new LetterPages(client, topic).errors(query)).toBytes();
     }
 
     private byte[] sampled(Work work) throws Exception {
@@ -472,6 +480,16 @@ final class Api {
                         return actions(client)
                                 .send(route, caller, () -> sender.send(route.name(), body, clockMs.getAsLong()));
                     })
+                    .toBytes();
+        }
+        if (route.kind().equals("topics/NAME/replay")) {
+            writes.require(Writes.MESSAGES);
+            Fields wish = Fields.of(body);
+            return asClient(client -> new LetterPages(client, route.name())
+                            .post(
+                                    wish,
+                                    query.flag("apply"),
+                                    sending -> actions(client).send(route, caller, sending)))
                     .toBytes();
         }
         return asClient(client -> act(client, route, query, body, caller)).toBytes();

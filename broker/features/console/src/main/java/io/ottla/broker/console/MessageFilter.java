@@ -1,6 +1,7 @@
 package io.ottla.broker.console;
 
 import io.ottla.broker.console.schema.RecordDecoder;
+import io.ottla.broker.letters.DeadLetter;
 import io.ottla.broker.text.condition.Search;
 import io.ottla.broker.text.condition.Where;
 import io.ottla.wire.batch.BatchRecord;
@@ -103,7 +104,10 @@ final class MessageFilter {
     RecordDecoder.Part part(BatchRecord record, boolean isKey) {
         String writtenTo = record.headers().isEmpty()
                 ? topic
-                : DeadLetter.in(record).map(letter -> letter.source().topic()).orElse(topic);
+                : new DeadLetter(record)
+                        .origin()
+                        .map(origin -> origin.source().topic())
+                        .orElse(topic);
         return new RecordDecoder.Part(writtenTo, isKey, isKey ? record.key() : record.value(), record.headers());
     }
 

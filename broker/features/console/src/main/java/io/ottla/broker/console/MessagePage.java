@@ -1,6 +1,7 @@
 package io.ottla.broker.console;
 
 import io.ottla.broker.console.schema.RecordDecoder;
+import io.ottla.broker.letters.DeadLetter;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.batch.RecordHeader;
@@ -120,7 +121,7 @@ final class MessagePage {
                 .put("time", record.timestamp());
         putPart(json, record, true, decoder);
         putPart(json, record, false, decoder);
-        DeadLetter.in(record).ifPresent(letter -> json.put("deadLetterOf", letter.toJson()));
+        new DeadLetter(record).origin().ifPresent(origin -> json.put("deadLetterOf", origin.toJson()));
         List<RecordHeader> headers = record.headers();
         int shown = Math.min(headers.size(), window.isSingle() ? MANY_HEADERS_MAX : HEADERS_MAX);
         return json.put("headers", headers.subList(0, shown), this::json).put("moreHeaders", headers.size() - shown);

@@ -8,6 +8,9 @@ import io.ottla.broker.console.request.Refusal;
 import io.ottla.broker.console.schema.RecordEncoder;
 import io.ottla.broker.console.schema.SchemaCheck;
 import io.ottla.broker.console.schema.SchemaSight;
+import io.ottla.broker.letters.DeadLetter;
+import io.ottla.broker.letters.Outgoing;
+import io.ottla.broker.letters.Position;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.LedPartition;
@@ -42,7 +45,9 @@ import java.util.OptionalLong;
  *   <li>{@code again=PARTITION:OFFSET} to send a copy of the message that is stored there, to the same partition.
  *       The body and all other parameters except {@code partition}, {@code partitioner} and {@code plain} are then ignored
  *   <li>{@code back=PARTITION:OFFSET} to send the record of the {@link DeadLetter} that is stored there to the
- *       partition that it came from. The body and all other parameters except {@code plain} are then ignored
+ *       partition that it came from. The body and all other parameters except {@code plain} and {@code once} are then
+ *       ignored
+ *   <li>{@code once}, with {@code back}, to refuse a letter that was replayed or sent back before
  *   <li>those of {@link RecordEncoder}, if the key or the value is JSON for a schema
  *   <li>{@code plain}, with any of these, to send bytes that fit no schema to a topic that has one
  * </ul>
@@ -68,7 +73,7 @@ final class MessageSender {
     JsonObject send(String topicName, Body body, long nowMs) throws IOException, Refusal {
         MetadataResponse.MetadataResponseTopic topic = ordinaryTopic(topicName);
         if (query.has("back")) {
-            return sendBack(stored(topic, "back"), nowMs);
+            return sendBack(topic, nowMs);
         }
         BatchRecord message =
                 query.has("again") ? stored(topic, "again") : encoded(topicName, fromRequest(await(body)));
@@ -118,24 +123,36 @@ final class MessageSender {
         return topic;
     }
 
-    private JsonObject sendBack(BatchRecord message, long nowMs) throws IOException, Refusal {
-        DeadLetter letter = DeadLetter.in(message)
+    private JsonObject sendBack(MetadataResponse.MetadataResponseTopic letters, long nowMs)
+            throws IOException, Refusal {
+        Position position = placeIn("back");
+        DeadLetter letter = new DeadLetter(read(letters, position.partition(), position.offset()));
+        DeadLetter.Origin origin = letter.origin()
                 .orElseThrow(() -> new Refusal(
                         Refusal.BAD_MESSAGE,
                         "this is no dead letter: its headers must name a topic, a partition and an offset"));
-        MetadataResponse.MetadataResponseTopic topic =
-                ordinaryTopic(letter.source().topic());
-        Optional<BatchRecord> original = original(topic, letter);
-        return produce(topic, letter.source().partition(), original.orElseGet(letter::copy), nowMs)
-                .put("topic", topic.name())
-                .put("fromCopy", original.isEmpty());
+        TopicPartition source = origin.source();
+        MetadataResponse.MetadataResponseTopic topic = ordinaryTopic(source.topic());
+        if (source.partition() >= topic.partitions().size()) {
+            throw Refusal.notFound(topic.name() + " has no partition " + source.partition());
+        }
+        Optional<BatchRecord> original = original(topic, letter, origin);
+        BatchRecord record = original.orElseGet(letter::copy);
+        checkSchemas(topic, record);
+        var outgoing = new Outgoing(position, source.topic(), topic.topicId(), source, record);
+        Optional<JsonObject> marked =
+                new LetterPages(client, letters.name()).sendBack(outgoing, query.flag("once"), doubts::add);
+        JsonObject place = marked.isPresent() ? marked.get() : produce(topic, source.partition(), record, nowMs);
+        place.put("topic", topic.name()).put("fromCopy", original.isEmpty());
+        return doubts.isEmpty() ? place : place.putTexts("doubts", doubts);
     }
 
     /** Reads the record of a letter, with its headers. Empty if the letter's copy has to do. */
-    private Optional<BatchRecord> original(MetadataResponse.MetadataResponseTopic topic, DeadLetter letter)
+    private Optional<BatchRecord> original(
+            MetadataResponse.MetadataResponseTopic topic, DeadLetter letter, DeadLetter.Origin origin)
             throws IOException, Refusal {
         try {
-            BatchRecord stored = read(topic, letter.source().partition(), letter.offset());
+            BatchRecord stored = read(topic, origin.source().partition(), origin.offset());
             if (!letter.isAbout(stored)) {
                 throw Refusal.notFound(
                         "the message at its offset is newer than the letter. If it is the right one, send it again from its topic");
@@ -155,9 +172,7 @@ final class MessageSender {
     private JsonObject produce(
             MetadataResponse.MetadataResponseTopic topic, int partition, BatchRecord message, long nowMs)
             throws IOException, Refusal {
-        if (schemas.isPresent() && !query.flag("plain")) {
-            schemas.get().check(topic.name(), message);
-        }
+        checkSchemas(topic, message);
         ByteBuffer batch = new BatchBuilder()
                 .copyHeaders()
                 .append(nowMs, message.key(), message.value(), message.headers())
@@ -186,22 +201,23 @@ final class MessageSender {
         return new JsonObject().put("partition", partition).put("offset", answer.baseOffset());
     }
 
+    private void checkSchemas(MetadataResponse.MetadataResponseTopic topic, BatchRecord message) throws Refusal {
+        if (schemas.isPresent() && !query.flag("plain")) {
+            schemas.get().check(topic.name(), message);
+        }
+    }
+
     /** Reads the message at the place that a parameter names. */
     private BatchRecord stored(MetadataResponse.MetadataResponseTopic topic, String parameter)
             throws IOException, Refusal {
-        Place place = placeIn(parameter);
+        Position place = placeIn(parameter);
         return read(topic, place.partition(), place.offset());
     }
 
-    private record Place(int partition, long offset) {}
-
-    private Place placeIn(String parameter) throws Refusal {
-        String[] place = query.text(parameter).split(":", -1);
-        try {
-            return new Place(Integer.parseInt(place[0]), Long.parseLong(place[1]));
-        } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-            throw Refusal.wrong("\"" + parameter + "\" must be a partition and an offset, such as 0:1200");
-        }
+    private Position placeIn(String parameter) throws Refusal {
+        return Position.parse(query.text(parameter))
+                .orElseThrow(
+                        () -> Refusal.wrong("\"" + parameter + "\" must be a partition and an offset, such as 0:1200"));
     }
 
     private BatchRecord read(MetadataResponse.MetadataResponseTopic topic, int partition, long offset)

@@ -42,6 +42,7 @@ record PageFile(String type, byte[] content) {
             Map.entry("/sharing.js", SCRIPT),
             Map.entry("/topic.js", SCRIPT),
             Map.entry("/group.js", SCRIPT),
+            Map.entry("/letters.js", SCRIPT),
             Map.entry("/console.js", SCRIPT));
 
     /**

@@ -10,6 +10,7 @@ const REFUSED_INTERVAL_MS = 10000
 const ROUTES = [[/^#?\/?$/, now], [/^#\/topics$/, topics],
   [/^#\/topics\/([^/?]+)\?/, name => new Topic(name, new URLSearchParams(location.hash.replace(/^.*?\?/, '')))],
   [/^#\/topics\/(.+)\/(\d+):(\d+)$/, (name, partition, offset) => new Message(name, partition, offset)], [/^#\/topics\/(.+)$/, name => new Topic(name)],
+  [/^#\/letters\/(.+)$/, name => new Letters(name)],
   [/^#\/traffic$/, allTraffic], [/^#\/traffic\?/, () => trafficOf(new URLSearchParams(location.hash.replace(/^.*?\?/, '')))],
   [/^#\/groups$/, groups], [/^#\/groups\/(.*)$/, group], [/^#\/cluster$/, cluster], [/^#\/subjects$/, subjects],
   [/^#\/teams$/, allTeams],

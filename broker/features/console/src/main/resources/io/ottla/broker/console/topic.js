@@ -258,7 +258,7 @@ class Topic {
 
   back (message) {
     const { topic, partition } = message.deadLetterOf
-    if (confirm(`Send this record back to ${topic}, partition ${partition}? All groups that read the topic get it.`)) this.post(() => ({ query: `back=${placeOf(message)}` }))
+    if (confirm(`Send this record back to ${topic}, partition ${partition}? All groups that read the topic get it.`)) this.post(() => ({ query: `back=${placeOf(message)}&once` }))
   }
 
   /** Marks a key or value that is decoded, perhaps wrongly, or that is shown as it is stored where others are decoded. All may look like JSON. */
@@ -366,6 +366,7 @@ class Topic {
     const isOrdinary = !it.internal && !this.title.startsWith('__') && this.title !== '_schemas'
     const mayDelete = isOrdinary && this.may('DELETE') && !isProtected(this.facts)
     return [
+      this.may('READ') && lettersButton(this.title, this.found.messages),
       this.may('READ') && this.search.button(),
       this.may('ALTER_CONFIGS', 'DESCRIBE_CONFIGS') && offer('Change a setting', () => settingChange(this.address, this.title)),
       isOrdinary && !it.mirror && [

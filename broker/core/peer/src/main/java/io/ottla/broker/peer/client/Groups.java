@@ -35,10 +35,15 @@ public final class Groups {
 
     /** Finds a group's coordinator, which can then be asked by its id. */
     public static Reply<Integer> coordinatorOf(BrokerCalls brokers, String groupId) throws IOException {
+        return coordinatorOf(brokers, groupId, (byte) 0);
+    }
+
+    /** @param keyType as in FindCoordinator */
+    static Reply<Integer> coordinatorOf(BrokerCalls brokers, String key, byte keyType) throws IOException {
         Topics.none(brokers);
         IntFunction<ApiMessage> request = version -> version >= FIRST_VERSION_WITH_MANY_KEYS
-                ? new FindCoordinatorRequest().coordinatorKeys(List.of(groupId))
-                : new FindCoordinatorRequest().key(groupId);
+                ? new FindCoordinatorRequest().keyType(keyType).coordinatorKeys(List.of(key))
+                : new FindCoordinatorRequest().keyType(keyType).key(key);
         var answer = (FindCoordinatorResponse)
                 brokers.send(BrokerCalls.ANY, new BrokerCalls.Call(ApiKey.FIND_COORDINATOR, request, true));
         if (answer.coordinators().isEmpty()) {

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -48,6 +49,8 @@ public final class PartitionReads {
 
     /** A fetch without a minimum of bytes waits only for tiered storage. */
     private static final int REMOTE_WAIT_MS = 4_000;
+
+    private static final byte READ_COMMITTED = 1;
 
     private PartitionReads() {}
 
@@ -205,12 +208,23 @@ public final class PartitionReads {
     public static Fetched fetch(
             BrokerCalls brokers, LedPartition source, long offset, int bytesMax, List<RawTaggedField> fields)
             throws IOException {
-        FetchRequest request =
-                fetchRequest(source, offset, bytesMax).maxWaitMs(REMOTE_WAIT_MS).unknownTaggedFields(fields);
+        return fetch(
+                brokers, source, offset, fetchRequest(source, offset, bytesMax).unknownTaggedFields(fields));
+    }
+
+    /** Like {@link #fetch}, but stops at the first open transaction, and names the aborted ones. */
+    public static Fetched fetchCommitted(BrokerCalls brokers, LedPartition source, long offset, int bytesMax)
+            throws IOException {
+        return fetch(
+                brokers, source, offset, fetchRequest(source, offset, bytesMax).isolationLevel(READ_COMMITTED));
+    }
+
+    private static Fetched fetch(BrokerCalls brokers, LedPartition source, long offset, FetchRequest request)
+            throws IOException {
         long beganNanos = System.nanoTime();
-        FetchResponse answer = brokers.ask(source.leader(), request, FetchResponse.class);
+        FetchResponse answer = brokers.ask(source.leader(), request.maxWaitMs(REMOTE_WAIT_MS), FetchResponse.class);
         if (answer.responses().isEmpty()) {
-            return new Fetched(answer.errorCode(), Optional.empty(), -1);
+            return new Fetched(answer.errorCode(), Optional.empty(), -1, -1, List.of());
         }
         FetchResponse.PartitionData data =
                 answer.responses().getFirst().partitions().getFirst();
@@ -222,7 +236,12 @@ public final class PartitionReads {
             throw new IOException("the records of " + source.partition()
                     + " have not arrived in time; if they are remote, check the bucket");
         }
-        return new Fetched(data.errorCode(), Optional.of(batches), data.highWatermark());
+        return new Fetched(
+                data.errorCode(),
+                Optional.of(batches),
+                data.highWatermark(),
+                data.lastStableOffset(),
+                Objects.requireNonNullElse(data.abortedTransactions(), List.of()));
     }
 
     public static FetchRequest fetchRequest(LedPartition source, long offset, int bytesMax) {
@@ -238,5 +257,10 @@ public final class PartitionReads {
     }
 
     /** @param batches if there are several, the last may be cut off. Empty if the answer leaves the partition out, as it does for a throttled client */
-    public record Fetched(short errorCode, Optional<ByteBuffer> batches, long highWatermark) {}
+    public record Fetched(
+            short errorCode,
+            Optional<ByteBuffer> batches,
+            long highWatermark,
+            long lastStableOffset,
+            List<FetchResponse.AbortedTransaction> aborted) {}
 }

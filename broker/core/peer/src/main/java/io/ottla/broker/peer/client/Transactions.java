@@ -25,6 +25,11 @@ public final class Transactions {
      */
     public record Open(String id, long startMs, boolean isEnding) {}
 
+    /** Finds the coordinator of a transactional id, which can then be asked by its id. */
+    public static Reply<Integer> coordinatorOf(BrokerCalls brokers, String transactionalId) throws IOException {
+        return Groups.coordinatorOf(brokers, transactionalId, (byte) 1);
+    }
+
     /** Tells if the user lacks the right for some ids. A list leaves these out without a word, so this asks for any id. */
     public static boolean areSomeHidden(BrokerCalls brokers) throws IOException {
         String anyId = "ottla-status";

@@ -20,7 +20,7 @@ public enum Weight {
 
     private static final Pattern SCHEMA = Pattern.compile("/[a-z]+/subjects/[^/]+/schema");
 
-    private static final Pattern SEARCHES = Pattern.compile("/[a-z]+/(hot|topics/[^/]*/(hot|search))");
+    private static final Pattern SEARCHES = Pattern.compile("/[a-z]+/(hot|topics/[^/]*/(hot|search|letters))");
 
     private final int units;
 
