@@ -270,7 +270,7 @@ await check('a share group names the brokers whose deliveries are missing', asyn
   const { show } = await open(503)
   const deliveries = { broker: 1, partitionCount: 0, otherLeaders: [2, 3], holdUps: [] }
   const text = show("group('workers')", { ...group, positions: [], positionCount: 2, deliveries })
-  match(text, /leads 0 of 2 partitions.*broker 2 and of broker 3/)
+  match(text, /cover 0 of 2 partitions.*broker 2 and of broker 3/)
   doesNotMatch(text, /In flight/)
 })
 

@@ -18,7 +18,13 @@ KILLED = 3
 TIERED_BYTES = 10_000
 
 # Alerts that depend on the machine and its load. This test ignores them; alerts-*.yml have cases for them.
-OF_THE_MACHINE = {"OttlaDiskFillsUp", "OttlaDiskNearlyFull", "OttlaRequestsWait", "OttlaWritesSlow"}
+OF_THE_MACHINE = {
+    "OttlaDiskFillsUp",
+    "OttlaDiskNearlyFull",
+    "OttlaRequestsWait",
+    "OttlaWarningFinding",
+    "OttlaWritesSlow",
+}
 
 
 def one(expected):
@@ -144,6 +150,7 @@ def check_alerts(cluster, prometheus):
         "OttlaWritesRefused",
         "OttlaReplicasMissing",
         "OttlaBrokerFenced",
+        "OttlaBadFinding",
     }
     await_value(f"the alerts after a kill are {expected}", lambda: alerts(prometheus) == expected or None)
     down = prometheus.query(next(rule["query"] for rule in prometheus.rules() if rule["name"] == "OttlaNodeDown"))

@@ -28,6 +28,35 @@ groups:
           summary: "{{ $value }} nodes are no longer targets of Prometheus"
           description: "Start them again. If you have removed them on purpose, this alert ends within an hour."
 
+      # Each broker shows the findings of the whole cluster.
+      - alert: OttlaBadFinding
+        expr: max by (job, kind) (ottla_finding{level="bad"}) > 0
+        for: 10m
+        labels:
+          severity: critical
+        annotations:
+          summary: "'ottla status' finds {{ $labels.kind }}"
+          description: "Run 'ottla status', or open the console. Both name the cause and the remedy."
+
+      - alert: OttlaWarningFinding
+        expr: max by (job, kind) (ottla_finding{level="warning"}) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "'ottla status' warns of {{ $labels.kind }}"
+          description: "Run 'ottla status', or open the console. Both name the cause and the remedy."
+
+      - alert: OttlaFindingsUnknown
+        expr: max by (job) (ottla_findings_complete) == 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The metrics may lack findings"
+          description: >-
+            The survey of the cluster fails, or sees only a part. See "Findings" in docs/metrics.md.
+
       - alert: OttlaPartitionsOffline
         expr: sum by (job) (ottla_cluster_offline_partitions) > 0
         for: 30s

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  * A copy of the quorum's state, made by the controller's thread for other threads. Immutable.
  *
  * @param leaving former voters whose removal is not committed yet
- * @param followers the nodes that fetch from this node; empty unless this node leads
+ * @param followers the nodes that fetch from this node, with the most recent one last; empty unless this node leads
  * @param clockStartMs the time of day when the steady clock showed 0. The times in {@code followers} are on that clock
  */
 record QuorumView(
@@ -72,7 +72,8 @@ record QuorumView(
             return new QuorumInfo.Replica(
                     self.id(), voter.key().directoryId(), endpoints, own.logEndOffset(), nowMs, nowMs);
         }
-        return followers.stream()
+        // A static voter has no directory id. So it matches its former disk too, which has fetched earlier.
+        return followers.reversed().stream()
                 .filter(follower -> voter.is(follower.key()))
                 .findFirst()
                 .map(follower -> replica(voter.key(), endpoints, follower))

@@ -127,6 +127,14 @@ public final class PrivateTags {
     @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
     public static final int ACTIVITY = 15_070;
 
+    /** Asks another broker for the counts of the cluster's findings, for the metrics. */
+    @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
+    public static final int FINDINGS = 15_071;
+
+    /** Asks a leader what it has delivered to a share group. */
+    @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
+    public static final int DELIVERIES = 15_072;
+
     /** Asks a broker for its traffic by user and client id. A response to {@link #ACTIVITY} has this field too. */
     @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
     public static final int TRAFFIC_BY_USER = 15_090;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.node.Traffic;
+import io.ottla.broker.status.lag.Obstacles;
 import io.ottla.storage.TopicPartition;
 import java.io.IOException;
 import java.time.Duration;

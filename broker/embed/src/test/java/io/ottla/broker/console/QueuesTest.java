@@ -64,9 +64,7 @@ class QueuesTest {
             Scrapes.await(leader, "ottla_share_dead_letters_total" + LABELS + 1);
             await(leader, "/api/groups/workers", "\"accepted\":2,\"retries\":1,\"rejected\":1,\"deadLetters\":1");
             assertThat(await(first, "/api/groups/workers", "\"memberCount\":0"))
-                    .contains(
-                            "\"committed\":0,\"lag\":1,",
-                            brokers == 1 ? "\"otherLeaders\":[]" : "\"otherLeaders\":[3]");
+                    .contains("\"committed\":0,\"lag\":1,", "\"otherLeaders\":[]");
             assertThat(ConsoleUser.of(first)
                             .post("/api/topics/dlq.jobs/messages?back=0:0", "")
                             .body())

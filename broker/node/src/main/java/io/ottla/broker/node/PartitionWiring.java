@@ -147,6 +147,8 @@ final class PartitionWiring implements BrokerPart, ImageListener {
         service().withReversedFiles().forEach(name -> signs.add(Sign.ofPartition(Sign.Type.RECORDS_REVERSED, name)));
         for (Shard shard : service().partitions().shards()) {
             signs.addAll(Signs.ofFailures(service().partitions().wiringOf(shard).failures()));
+            signs.addAll(Signs.ofRetention(
+                    service().partitions().wiringOf(shard).retention().futureRecords()));
         }
         service().jobs().reports().forEach(job -> signs.add(Work.of(job).toSign()));
         service()

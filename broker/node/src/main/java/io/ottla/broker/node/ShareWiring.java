@@ -3,6 +3,7 @@ package io.ottla.broker.node;
 import io.ottla.broker.api.share.ShareHandlers;
 import io.ottla.broker.api.sign.Sign;
 import io.ottla.broker.api.sign.Signs;
+import io.ottla.broker.data.deadletter.DeadLetters;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.share.SharePartitions;
 import io.ottla.broker.metrics.MetricName;
@@ -14,11 +15,13 @@ import io.ottla.broker.part.Node;
 import io.ottla.broker.shard.Lazy;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The delivery of records to share groups. Its parts are made at the first request. */
 final class ShareWiring implements BrokerPart {
     private final Node node;
     private final ClientQuotas quotas;
+    private final Lazy<DeadLetters> letters;
     private final Lazy<SharePartitions> shares;
 
     /** Set by {@link #follow}, and read on other threads. */
@@ -32,12 +35,9 @@ final class ShareWiring implements BrokerPart {
             ClientQuotas quotas) {
         this.node = node;
         this.quotas = quotas;
-        this.shares = new Lazy<>(() -> new SharePartitions(
-                service.partitions(),
-                service.views(),
-                states.states(),
-                new Lazy<>(() -> deadLetters.letters(cluster)),
-                node.budget()));
+        this.letters = new Lazy<>(() -> deadLetters.letters(cluster));
+        this.shares = new Lazy<>(() ->
+                new SharePartitions(service.partitions(), service.views(), states.states(), letters, node.budget()));
         node.metrics()
                 .gauge(
                         MetricName.of("share_sessions"),
@@ -51,9 +51,13 @@ final class ShareWiring implements BrokerPart {
 
     @Override
     public List<Sign> signs() {
-        return partitions().stream()
-                .flatMap(used -> used.holdUps().stream())
-                .map(Signs::of)
+        return Stream.concat(
+                        partitions().stream()
+                                .flatMap(used -> used.holdUps().stream())
+                                .map(Signs::of),
+                        letters.ifMade().stream()
+                                .flatMap(used -> used.waits().stream())
+                                .map(Signs::of))
                 .toList();
     }
 

@@ -11,6 +11,7 @@ import io.ottla.broker.part.BrokerPart;
 import io.ottla.broker.part.ControllerAccess;
 import io.ottla.broker.part.Node;
 import io.ottla.broker.shard.Shards;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -56,7 +57,11 @@ final class TrafficWiring implements BrokerPart {
 
     @Override
     public List<Sign> signs() {
-        return zones.isPresent() ? zones.get().signs() : List.of();
+        List<Sign> signs = new ArrayList<>(zones.isPresent() ? zones.get().signs() : List.of());
+        quotas.throttledReaders()
+                .keys(node.machine().nowMs())
+                .forEach(key -> signs.add(Sign.ofBroker(Sign.Type.READER_THROTTLED, key, "")));
+        return signs;
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.ottla.storage.segment.SegmentAge;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,9 @@ import org.slf4j.LoggerFactory;
 public final class LogRetention {
     /** The most segments that one step deletes. Renaming their files takes some milliseconds. */
     public static final int STEP_SEGMENTS = 64;
+
+    /** The default of {@code message.timestamp.after.max.ms}. Clocks may differ by this much. */
+    private static final long AHEAD_MS_MAX = 3_600_000;
 
     private static final String DOING = "deleting old segments of";
     private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
@@ -93,6 +97,21 @@ public final class LogRetention {
                 ? Optional.empty()
                 : Optional.of(
                         new LogPreloads(log.folder()).ofDeletion(segments.view().subList(unread, due)));
+    }
+
+    /**
+     * The highest timestamp of the oldest segment, if it lies so far ahead that it holds up retention by age. Call this
+     * after {@link #apply}, which has read that timestamp if it matters.
+     */
+    public OptionalLong futureTimestamp(long nowMs) {
+        Retention retention = usesBucket() ? log.config().tier().localRetention() : retention();
+        if (retention.retentionMs() < 0
+                || log.status().isTruncating()
+                || !segments.get(0).knowsMaxTimestamp()) {
+            return OptionalLong.empty();
+        }
+        long timestamp = guard.runRepeatable(DOING, segments.get(0)::maxTimestamp);
+        return timestamp > nowMs + AHEAD_MS_MAX ? OptionalLong.of(timestamp) : OptionalLong.empty();
     }
 
     /** True if the step has ended at its limit, so that another one should follow soon. */

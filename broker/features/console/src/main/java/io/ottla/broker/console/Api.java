@@ -372,8 +372,11 @@ final class Api {
         if (!group.isShare()) {
             return page;
         }
-        JsonObject deliveries = Deliveries.of(view.snapshot(), group, home.brokerId(), queues.read());
-        return page.put("deliveries", Deliveries.withHoldUps(deliveries, group, queues.holdUpsOf(name), this::mayRead));
+        try (ClusterClient client = new ClusterClient(home, LEADER_TIMEOUT_MS)) {
+            JsonObject deliveries = Deliveries.of(view.snapshot(), group, client, queues.read());
+            return page.put(
+                    "deliveries", Deliveries.withHoldUps(deliveries, group, queues.holdUpsOf(name), this::mayRead));
+        }
     }
 
     /** False also if the broker does not answer: a page then lacks only a key. */

@@ -160,6 +160,7 @@ final class Checkups {
                 snapshot.brokers(),
                 snapshot.unreachable(),
                 snapshot.loads(),
-                snapshot.groups().size());
+                snapshot.groups().size(),
+                snapshot.stuckGroups().size());
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.broker.console;
 import io.ottla.broker.data.repair.ReplicaStatus;
 import io.ottla.broker.status.ClusterState;
 import io.ottla.broker.status.Finding;
+import io.ottla.broker.status.Kind;
 import io.ottla.broker.status.Level;
 import io.ottla.broker.status.Subject;
 import io.ottla.broker.status.print.CommandLines;
@@ -19,19 +20,21 @@ import java.util.List;
  * A line of the start page: a problem of the cluster, or that all is well. Most come from the rules of {@code ottla
  * status}. The console adds those that need its rates and its memory of earlier answers.
  *
+ * @param kind that of the finding; null for a line that only the console has
  * @param cause the path of the page that shows the cause, such as {@code groups/billing}; null for the start page
  * @param why the cause in words; empty if the sentence says it all, as with {@code remedy}
  * @param command the arguments of {@code ottla}, as in a {@link Finding}
  */
-record Condition(Level level, String sentence, String cause, String why, String remedy, List<String> command) {
+record Condition(
+        Kind kind, Level level, String sentence, String cause, String why, String remedy, List<String> command) {
     private static final String CLUSTER = "cluster";
 
     private Condition(Level level, String sentence, String cause) {
-        this(level, sentence, cause, "", "", List.of());
+        this(null, level, sentence, cause, "", "", List.of());
     }
 
     static Condition warning(String sentence, String cause, String remedy, String... command) {
-        return new Condition(Level.WARNING, sentence, cause, "", remedy, List.of(command));
+        return new Condition(null, Level.WARNING, sentence, cause, "", remedy, List.of(command));
     }
 
     /** The only line of a page whose other facts may be outdated. */
@@ -62,6 +65,7 @@ record Condition(Level level, String sentence, String cause, String why, String 
 
     private static Condition of(Finding finding) {
         return new Condition(
+                finding.kind(),
                 finding.kind().level(),
                 finding.sentence(),
                 pageOf(finding.subject()),
@@ -87,13 +91,6 @@ record Condition(Level level, String sentence, String cause, String why, String 
         if (!snapshot.groupsMissing().isEmpty()) {
             warnings.add(new Condition(Level.WARNING, "Groups may be missing: " + snapshot.groupsMissing(), CLUSTER));
         }
-        int stuck = snapshot.stuckGroups().size();
-        if (stuck > 0) {
-            warnings.add(warning(
-                    Words.some(stuck, "group") + " losing members at the same offset",
-                    "groups",
-                    "Fix the consumer, or move the group's offset past the record."));
-        }
         snapshot.imbalance()
                 .ifPresent(sentence -> warnings.add(
                         warning(sentence, CLUSTER, "Even them out:", "balance", "--apply", Finding.CONNECTION)));
@@ -103,6 +100,7 @@ record Condition(Level level, String sentence, String cause, String why, String 
 
     JsonObject toJson(CommandLines commands) {
         return new JsonObject()
+                .put("kind", kind == null ? null : kind.id())
                 .put("level", level.id())
                 .put("sentence", sentence)
                 .put("cause", cause)

@@ -2,20 +2,25 @@ package io.ottla.broker.console;
 
 import io.ottla.broker.data.share.HoldUp;
 import io.ottla.broker.data.share.QueueFigures;
-import io.ottla.broker.data.share.ShareTarget;
+import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.status.lag.Position;
+import io.ottla.broker.status.lag.QueueSums;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.storage.TopicPartition;
-import java.util.Collections;
+import io.ottla.wire.io.Uuid;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Renders what this broker has counted for a share group. Only the leader of a partition knows its deliveries. */
+/** Renders what the leaders have counted for a share group. */
 final class Deliveries {
     private static final int HOLD_UPS_MAX = 20;
 
@@ -51,48 +56,52 @@ final class Deliveries {
                                         : null));
     }
 
-    /** Sums up the group's partitions, as far as the brokers have named them to the viewer. */
-    static JsonObject of(Snapshot snapshot, Snapshot.Group group, int brokerId, List<QueueFigures> all) {
-        Map<ShareTarget, Integer> leaders = new HashMap<>();
+    /**
+     * Sums up the counts of the group's leaders, in the topics that the viewer may see.
+     *
+     * @param own the figures of the console's broker
+     */
+    static JsonObject of(Snapshot snapshot, Snapshot.Group group, ClusterClient client, List<QueueFigures> own)
+            throws IOException {
+        int brokerId = client.home().brokerId();
+        Set<Uuid> topics = new HashSet<>();
+        List<Integer> leaders = new ArrayList<>();
         for (Position position : group.positions()) {
-            TopicPartition name = position.partition();
-            Snapshot.Topic topic = snapshot.topics().get(name.topic());
-            leaders.put(
-                    new ShareTarget(topic.id(), name),
-                    topic.partitions().get(name.partition()).leader());
+            Snapshot.Topic topic = snapshot.topics().get(position.partition().topic());
+            topics.add(topic.id());
+            leaders.add(topic.partitions().get(position.partition().partition()).leader());
         }
-        List<QueueFigures> seen = all.stream()
-                .filter(one -> one.groupId().equals(group.name()) && leaders.containsKey(one.partition()))
+        SortedSet<Integer> others = new TreeSet<>(leaders);
+        others.removeIf(id -> id < 0 || id == brokerId);
+        QueueSums sums = QueueSums.of(own, group.name(), topics::contains);
+        List<Integer> asked = others.stream()
+                .filter(id -> !snapshot.unreachable().containsKey(id))
                 .toList();
-        List<QueueFigures.Open> open =
-                seen.stream().flatMap(one -> one.open().stream()).toList();
-        var counts =
-                seen.stream().map(QueueFigures::counts).reduce(QueueFigures.Counts.NONE, QueueFigures.Counts::plus);
-        List<Integer> others = leaders.values().stream()
-                .filter(leader -> leader >= 0 && leader != brokerId)
-                .distinct()
-                .sorted()
-                .toList();
+        if (!asked.isEmpty()) {
+            Topics.none(client);
+        }
+        var answers = client.visitEach(asked, id -> QueueSums.ask(client.preferring(id), group.name()))
+                .answers();
+        for (var answer : answers.entrySet()) {
+            if (answer.getValue().isPresent()) {
+                sums = sums.plus(answer.getValue().get());
+                others.remove(answer.getKey());
+            }
+        }
         return new JsonObject()
                 .put("broker", brokerId)
-                .put("partitionCount", Collections.frequency(leaders.values(), brokerId))
+                .put(
+                        "partitionCount",
+                        leaders.stream()
+                                .filter(id -> id >= 0 && !others.contains(id))
+                                .count())
                 .putNumbers("otherLeaders", others)
-                .put(
-                        "inFlight",
-                        open.stream().mapToLong(QueueFigures.Open::inFlight).sum())
-                .put(
-                        "awaitingRetry",
-                        open.stream()
-                                .mapToLong(QueueFigures.Open::awaitingRetry)
-                                .sum())
-                .put("accepted", counts.accepted())
-                .put("retries", counts.retried())
-                .put("rejected", counts.rejected())
-                .put("deadLetters", counts.deadLetters())
-                .put(
-                        "awaitingLetter",
-                        open.stream()
-                                .mapToLong(QueueFigures.Open::awaitingLetter)
-                                .sum());
+                .put("inFlight", sums.inFlight())
+                .put("awaitingRetry", sums.awaitingRetry())
+                .put("accepted", sums.accepted())
+                .put("retries", sums.retries())
+                .put("rejected", sums.rejected())
+                .put("deadLetters", sums.deadLetters())
+                .put("awaitingLetter", sums.awaitingLetter());
     }
 }

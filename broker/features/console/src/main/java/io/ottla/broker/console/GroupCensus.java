@@ -9,11 +9,13 @@ import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.SkippedAnswerException;
 import io.ottla.broker.status.lag.AskedLeaders;
 import io.ottla.broker.status.lag.LagAges;
+import io.ottla.broker.status.lag.Obstacles;
 import io.ottla.broker.status.lag.Position;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
@@ -31,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Collects the members, committed offsets and lags of groups, which the console shows. Each broker answers for the
@@ -148,12 +152,14 @@ final class GroupCensus implements AutoCloseable {
         Map<String, Groups.Listed> sharing = new TreeMap<>();
         for (List<Groups.Listed> some : Parts.ofAtMost(GROUPS_OF_REQUEST, listed)) {
             refused.addAll(client.rights().hiddenGroups(some));
-            members.putAll(members(broker, some, topics));
+            Map<String, List<TopicPartition>> wanted = new HashMap<>();
+            members.putAll(members(broker, some, topics, wanted));
             List<String> committing = some.stream()
                     .filter(group -> !group.isShare() && !refused.contains(group.id()))
                     .map(Groups.Listed::id)
                     .toList();
-            Map<String, List<Position>> positions = committed(broker, committing, names, topics);
+            Map<String, List<Position>> positions =
+                    withUncommitted(committed(broker, committing, names, topics), wanted, topics);
             for (Groups.Listed group : some) {
                 if (group.isShare() && !refused.contains(group.id())) {
                     sharing.put(group.id(), group);
@@ -206,9 +212,17 @@ final class GroupCensus implements AutoCloseable {
                 + (long) ASSIGNED_BYTES * member.partitions().size();
     }
 
-    /** The members of each group; null for a group whose members the user may not know. */
+    /**
+     * The members of each group; null for a group whose members the user may not know.
+     *
+     * @param wanted gets the partitions that the members of each group ask for
+     */
     private Map<String, List<GroupMembers.Member>> members(
-            int broker, List<Groups.Listed> listed, Map<String, Snapshot.Topic> topics) throws IOException {
+            int broker,
+            List<Groups.Listed> listed,
+            Map<String, Snapshot.Topic> topics,
+            Map<String, List<TopicPartition>> wanted)
+            throws IOException {
         Map<String, List<String>> byType = new TreeMap<>();
         Map<String, List<GroupMembers.Member>> members = new HashMap<>();
         for (Groups.Listed group : listed) {
@@ -219,7 +233,7 @@ final class GroupCensus implements AutoCloseable {
                         .add(group.id());
             }
         }
-        var lists = new GroupMembers(client, broker, ConsumerMetadata::assignment);
+        var lists = new GroupMembers(client, broker, ConsumerMetadata::assignment, ConsumerMetadata::subscription);
         for (Map.Entry<String, List<String>> ofType : byType.entrySet()) {
             for (var reply : lists.describe(ofType.getKey(), ofType.getValue())) {
                 GroupMembers.Group group = available(reply);
@@ -234,6 +248,12 @@ final class GroupCensus implements AutoCloseable {
                         .toList();
                 copy.add(shown.stream().mapToLong(GroupCensus::bytesOf).sum());
                 members.put(group.id(), reply.isForbidden() ? null : shown);
+                wanted.put(
+                        group.id(),
+                        group.wantedPartitions(name -> topics.containsKey(name)
+                                        ? topics.get(name).partitions().size()
+                                        : 0)
+                                .toList());
             }
         }
         return members;
@@ -292,8 +312,7 @@ final class GroupCensus implements AutoCloseable {
         if (groups.isEmpty()) {
             return Map.of();
         }
-        OffsetFetchRequest request = GroupOffsets.commits(groups);
-        request.groups().forEach(group -> group.unknownTaggedFields(Losses.WANTED));
+        OffsetFetchRequest request = Obstacles.commitsWithLosses(groups);
         Map<String, List<Position>> committed = new HashMap<>();
         BrokerCalls limited = client.skippingAnswersAbove(copy.roomBytes() / DECODED_PER_BYTE);
         var answer = GroupOffsets.in(limited.ask(broker, request, OffsetFetchResponse.class));
@@ -306,7 +325,7 @@ final class GroupCensus implements AutoCloseable {
                     offsets.put(name, next);
                     Losses.in(row.fields())
                             .ifPresent(losses ->
-                                    obstacles.check(group, topics.get(name.topic()), name.partition(), next, losses));
+                                    obstacles.check(group, sourceOf(name, topics), next, endOf(name, topics), losses));
                 }
             }
             committed.put(group, positions(group, offsets, topics));
@@ -320,14 +339,59 @@ final class GroupCensus implements AutoCloseable {
         List<Position> positions = new ArrayList<>();
         committed.forEach((partition, offset) -> {
             if (offset >= 0) {
-                Snapshot.Topic topic = topics.get(partition.topic());
-                Snapshot.Partition read = topic.partitions().get(partition.partition());
-                positions.add(ages.position(
-                        group, new LedPartition(topic.id(), partition, read.leader()), offset, read.endOffset()));
+                positions.add(ages.position(group, sourceOf(partition, topics), offset, endOf(partition, topics)));
             }
         });
         copy.add((long) POSITION_BYTES * positions.size());
         return List.copyOf(positions);
+    }
+
+    /** Adds the partitions that the members of a group ask for, and in which it has committed nothing. */
+    private Map<String, List<Position>> withUncommitted(
+            Map<String, List<Position>> committed,
+            Map<String, List<TopicPartition>> wanted,
+            Map<String, Snapshot.Topic> topics)
+            throws IOException {
+        Map<String, List<TopicPartition>> lacking = new HashMap<>();
+        for (var group : committed.entrySet()) {
+            Set<TopicPartition> names = new TreeSet<>(wanted.getOrDefault(group.getKey(), List.of()));
+            group.getValue().forEach(position -> names.remove(position.partition()));
+            copy.add((long) POSITION_BYTES * names.size());
+            lacking.put(group.getKey(), List.copyOf(names));
+        }
+        var leaders = LedPartition.byLeader(lacking.values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .filter(name -> endOf(name, topics) > 0)
+                .map(name -> sourceOf(name, topics))
+                .toList());
+        Map<TopicPartition, Long> starts = new HashMap<>();
+        client.visitEach(
+                        leaders.keySet(),
+                        id -> PartitionReads.offsetsAt(client, id, leaders.get(id), PartitionReads.EARLIEST))
+                .answers()
+                .values()
+                .forEach(answer -> starts.putAll(answer.found()));
+        Map<String, List<Position>> all = new HashMap<>();
+        lacking.forEach((group, names) -> all.put(
+                group,
+                Stream.concat(
+                                committed.get(group).stream(),
+                                names.stream()
+                                        .map(name -> Position.uncommitted(
+                                                name, endOf(name, topics) != starts.getOrDefault(name, 0L))))
+                        .toList()));
+        return all;
+    }
+
+    private static LedPartition sourceOf(TopicPartition name, Map<String, Snapshot.Topic> topics) {
+        Snapshot.Topic topic = topics.get(name.topic());
+        return new LedPartition(
+                topic.id(), name, topic.partitions().get(name.partition()).leader());
+    }
+
+    private static long endOf(TopicPartition name, Map<String, Snapshot.Topic> topics) {
+        return topics.get(name.topic()).partitions().get(name.partition()).endOffset();
     }
 
     /** Adds how fast the lag of each group changes, the last change of its members, and where it loses them. */

@@ -4,6 +4,7 @@ import io.ottla.broker.console.request.Query;
 import io.ottla.broker.console.request.Refusal;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.GroupMembers;
+import io.ottla.broker.status.lag.Obstacles;
 import io.ottla.broker.status.lag.Position;
 import io.ottla.broker.status.print.CommandLines;
 import io.ottla.broker.text.json.JsonObject;
@@ -287,8 +288,7 @@ final class Pages {
             return putLag(json, group.positions());
         }
         // The group may have committed offsets that the user may not see.
-        return json.putKnown("lag", sight.hasTopics() && group.members() != null ? 0 : -1)
-                .putNull("lagMs");
+        return json.putNull("lag").putNull("lagMs").put("offsetsHidden", !sight.hasTopics() || group.members() == null);
     }
 
     private static JsonObject obstacle(Obstacles.Obstacle obstacle) {

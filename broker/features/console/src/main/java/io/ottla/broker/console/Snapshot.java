@@ -6,6 +6,7 @@ import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.broker.peer.client.Groups;
+import io.ottla.broker.status.lag.Obstacles;
 import io.ottla.broker.status.lag.Position;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;

@@ -28,8 +28,8 @@ const group = name => ({
       h('p', null, it.lastChange ? `Last rebalance: ${lastChange(it)}` : quiet('No rebalance since the console has been watching')),
       mayOnGroup(name, 'DESCRIBE') && this.history.show(),
       it.deliveries && it.positionCount > 0 ? deliveries(it.deliveries, it.positionCount, letterTopics(it, this.settings)) : null,
-      section('Partitions', it.lag === null && it.positions.length === 0 ? hidden() : table([['Topic', at => topicLink(at.topic)], ['Partition', at => at.partition, 'number'],
-        [offsetName, positionOffset, 'number'], [lagName, lag], ['Read by', holders(it)]], it.positions, at => `${at.topic} ${at.partition}`),
+      section('Partitions', it.offsetsHidden ? hidden() : table([['Topic', at => topicLink(at.topic)], ['Partition', at => at.partition, 'number'],
+        [offsetName, at => positionOffset(at, it.deliveries ? 'unknown' : 'nothing'), 'number'], [lagName, lag], ['Read by', holders(it)]], it.positions, at => `${at.topic} ${at.partition}`),
       more(it.positionCount - it.positions.length, ', which are no further behind')),
       section('Members', it.memberCount === null ? hidden() : table([['Client', member => shortened(member.client)], ['Host', hostOf, 'host'], ['Partitions', assigned],
         ['Member', member => quiet(shortened(member.id))]], it.members, member => member.id)),
@@ -55,7 +55,7 @@ function abandoned (it) {
 const shellWord = text => (/^[\w.-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`)
 
 const concernsShareGroups = setting => !/^(consumer|streams)\./.test(setting.name)
-const positionOffset = at => (at.committed === null ? quiet('unknown') : whole.format(at.committed))
+const positionOffset = (at, lack) => (at.committed === null ? quiet(lack) : whole.format(at.committed))
 
 const hostOf = member => member.host.replace('/', '')
 const assigned = member => (member.assigned.length === 0 ? quiet('none')
@@ -90,12 +90,12 @@ function letterTopics (it, settings) {
 
 function deliveries (it, partitionCount, letters) {
   const count = (name, value, kind) => [name, whole.format(value), value > 0 ? kind : null]
-  return section(it.otherLeaders.length > 0 ? `Deliveries by broker ${it.broker}` : 'Deliveries',
+  return section(it.otherLeaders.length > 0 ? 'Deliveries in some partitions' : 'Deliveries',
     it.partitionCount > 0 && figures(count('In flight', it.inFlight), count('Awaiting a retry', it.awaitingRetry), count('Accepted', it.accepted),
       count('Retries', it.retries), count('Rejected', it.rejected), count('Dead letters', it.deadLetters, 'warning')),
-    it.awaitingLetter > 0 && h('p', null, `Waiting to be written: ${some(it.awaitingLetter, 'dead letter')}. If this lasts, the log of broker ${it.broker} says why.`),
+    it.awaitingLetter > 0 && h('p', null, `Waiting to be written: ${some(it.awaitingLetter, 'dead letter')}. If this lasts, the page Now says why.`),
     it.holdUps.length > 0 && h('ul', null, it.holdUps.map(holdUp)),
-    it.otherLeaders.length > 0 && h('p', { class: 'none' }, `This broker leads ${it.partitionCount} of ${some(partitionCount, 'partition')}. `,
+    it.otherLeaders.length > 0 && h('p', { class: 'none' }, `These counts cover ${it.partitionCount} of ${some(partitionCount, 'partition')}. `,
       `For the rest, see the metrics, or the console of broker ${it.otherLeaders.join(' and of broker ')}.`),
     letters.length > 0 ? h('p', null, 'Dead letters go to ', letters.flatMap((name, at) => [at > 0 ? ', ' : '', topicLink(name)])) : null)
 }

@@ -52,6 +52,14 @@ public record ClusterState(
         return new ClusterState(takenAtMs, clusterId, renewed, quorum, topics, groups, transactions, durability, gaps);
     }
 
+    /** Replaces the refusals of one broker, which has surveyed the cluster without a connection to itself. */
+    public ClusterState withRefusals(int brokerId, List<Tally> refusals) {
+        List<Broker> renewed = brokers.stream()
+                .map(one -> one.id() == brokerId ? one.withRefusals(refusals) : one)
+                .toList();
+        return new ClusterState(takenAtMs, clusterId, renewed, quorum, topics, groups, transactions, durability, gaps);
+    }
+
     /** This state without the keys of records, and without details of refusals, which may quote records or logins. */
     public ClusterState withoutKeys() {
         List<Broker> blank = brokers.stream().map(Broker::withoutContent).toList();
@@ -177,6 +185,10 @@ public record ClusterState(
             return new Broker(id, address, presence, silence, folders, others, rack, isCordoned, refusals);
         }
 
+        private Broker withRefusals(List<Tally> others) {
+            return new Broker(id, address, presence, silence, folders, signs, rack, isCordoned, others);
+        }
+
         private Broker withoutContent() {
             List<Sign> blank = signs.stream().map(Sign::withoutKey).toList();
             List<Tally> plain = refusals.stream().map(Tally::withoutDetail).toList();
@@ -299,12 +311,13 @@ public record ClusterState(
             long lag,
             Missed missed,
             boolean isLate,
-            Optional<BackupMark> backup) {
+            Optional<BackupMark> backup,
+            Readers readers) {
         /** Healthy clients commit at least twice in this time, with the defaults of consumers and of Kafka Streams. */
         public static final long LATE_MS = 60_000;
 
         public Group(String id, String type, boolean isEmpty, long lag, boolean isLate) {
-            this(id, type, isEmpty, lag, Missed.NONE, isLate, Optional.empty());
+            this(id, type, isEmpty, lag, Missed.NONE, isLate, Optional.empty(), Readers.UNKNOWN);
         }
 
         /** The lag as Kafka's tools count it: from the committed offsets to the ends of the logs. */

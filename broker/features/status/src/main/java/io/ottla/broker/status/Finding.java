@@ -17,6 +17,10 @@ public record Finding(Kind kind, Subject subject, String sentence, String cause,
         return new Finding(kind, subject, sentence, "", "", List.of());
     }
 
+    public Finding saying(String text) {
+        return new Finding(kind, subject, text, cause, remedy, command);
+    }
+
     public Finding because(String text) {
         return new Finding(kind, subject, sentence, text, remedy, command);
     }

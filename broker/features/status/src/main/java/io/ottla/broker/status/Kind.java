@@ -34,6 +34,7 @@ public enum Kind {
     REPLICA_REPAIRING(Level.WARNING, "docs/recovery.md#damaged-records"),
     UNDER_REPLICATED(Level.WARNING, "docs/recovery.md#under-replicated-partitions"),
     DISK_FILLS(Level.WARNING, "docs/recovery.md#a-full-disk"),
+    RETENTION_HELD(Level.WARNING, "docs/recovery.md#a-record-holds-up-retention"),
     STORE_FAILS(Level.WARNING, "docs/tiered-storage.md#when-something-is-wrong"),
     UPLOADS_WAIT(Level.WARNING, "docs/tiered-storage.md#when-something-is-wrong"),
     BACKUP_OLD(Level.WARNING, "docs/recovery.md#the-backup-is-too-old"),
@@ -53,7 +54,10 @@ public enum Kind {
     TRANSACTION_OPEN(Level.WARNING, "docs/recovery.md#a-transaction-hangs"),
     CERTIFICATE_EXPIRES(Level.WARNING, "docs/security.md#certificate-rotation"),
     KEY_HOLDS_UP(Level.WARNING, "docs/groups.md#a-key-holds-up-its-partition"),
+    DEAD_LETTERS_WAIT(Level.WARNING, "docs/groups.md#dead-letters-are-stuck"),
+    GROUP_STUCK(Level.WARNING, "docs/groups.md#consumer-groups"),
     GROUP_BEHIND(Level.WARNING, "docs/groups.md#consumer-groups"),
+    GROUP_UNCOMMITTED(Level.WARNING, "docs/groups.md#consumer-groups"),
     REQUEST_FAILED(Level.WARNING, "docs/clients.md#the-broker-has-failed"),
     SINGLE_REPLICA(Level.WARNING, "docs/cluster.md#rebalance-partitions"),
     REPLICAS_SHARE_RACK(Level.WARNING, "docs/cluster.md#a-cluster-in-three-zones"),
@@ -72,6 +76,7 @@ public enum Kind {
     MIN_INSYNC_HIGH(Level.NOTE, "docs/cluster.md#replication-and-failover"),
     RACK_MISSING(Level.NOTE, "docs/cluster.md#a-cluster-in-three-zones"),
     READS_CROSS_ZONES(Level.NOTE, "docs/zones.md#what-status-advises"),
+    LAG_UNKNOWN(Level.NOTE, "docs/groups.md#consumer-groups"),
     GROUP_LEFT_OVER(Level.NOTE, "docs/groups.md#consumer-groups"),
 
     // The obstacles to the stop of a node.

@@ -1,5 +1,5 @@
 /**
- * Tells how a cluster is, for {@code ottla status} and the console's start page. This package has the facts and the
+ * Tells how a cluster is, for {@code ottla status}, the console's start page and the metrics. This package has the facts and the
  * findings.
  *
  * <pre>

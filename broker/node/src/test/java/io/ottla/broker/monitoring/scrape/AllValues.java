@@ -5,6 +5,7 @@ import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.metrics.traffic.TrafficReport;
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.status.lag.GroupLags;
+import io.ottla.broker.status.watch.FindingCounts;
 import io.ottla.broker.tier.read.ReadCounts;
 import io.ottla.broker.tier.wiring.TierFigures;
 import io.ottla.broker.tier.wiring.TierValuesTest;
@@ -30,6 +31,7 @@ public final class AllValues {
                 .get());
         samples.addAll(GroupValues.ofBackup(new BackupMark(1, 1), 1));
         samples.addAll(new TrafficValues(1).samples(TrafficReport.EMPTY, 1));
+        samples.addAll(ScrapedValues.samplesOf(new FindingCounts(true, Map.of(Map.of("kind", "k", "level", "l"), 1L))));
         return samples;
     }
 }

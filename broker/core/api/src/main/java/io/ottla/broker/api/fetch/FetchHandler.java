@@ -348,6 +348,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                     if (zone.isPresent()) {
                         zone.get().count(answer, response);
                     }
+                    quotas.throttledReaders().note(context, throttleTimeMs);
                     responder.sendThrottled(response, throttleTimeMs);
                 }
 

@@ -22,7 +22,6 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.ListGroupsResponse.ListedGroup;
 import io.ottla.wire.message.TxnOffsetCommitRequest;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -207,12 +206,9 @@ public final class GroupRequests {
     }
 
     public static GroupCommand.Caller caller(RequestContext context) {
-        InetAddress address = context.connection().remote().getAddress();
-        // As in Kafka: a slash and the address, without a host name.
-        String host = address == null ? context.connection().remote().getHostString() : "/" + address.getHostAddress();
         return new GroupCommand.Caller(
                 context.clientId(),
-                host,
+                context.memberHost(),
                 context.apiVersion(),
                 context.access().isUnlimited()
                         ? GroupCommand.Caller.ALL_TOPICS

@@ -214,6 +214,7 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
     }
 
     private void send(int throttleTimeMs) {
+        account.ifPresent(payer -> payer.noteThrottled(call.context(), throttleTimeMs));
         responder.sendThrottled(
                 answer.response().acquisitionLockTimeoutMs(lockDurationMs).throttleTimeMs(throttleTimeMs),
                 throttleTimeMs);

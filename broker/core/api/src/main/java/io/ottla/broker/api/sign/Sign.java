@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A fault that only a broker itself knows, or the early sign of one. It has facts, and a rule words them.
@@ -108,7 +109,13 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
         /** No fault: a disk's pace holds work back. The amount is the limit in bytes a second, and the detail the log directory. */
         WORK_PACED,
         /** A log on a single node is damaged. The detail has the offsets of the first damage. */
-        LONE_LOG_DAMAGED
+        LONE_LOG_DAMAGED,
+        /** The dead letters of a group cannot be written. The detail is the reason. */
+        LETTERS_WAIT,
+        /** No fault: a quota has lately held back a consumer. The amount is a hash of its client id and host. */
+        READER_THROTTLED,
+        /** A record from the future keeps the oldest segment. The detail is its timestamp. */
+        RETENTION_HELD
     }
 
     public Sign(Type type, Optional<TopicPartition> partition, long amount, String detail) {
@@ -126,17 +133,23 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
     /**
      * Returns the signs that a viewer may see. Those of partitions become one for each type, with the first partition
      * and the sum of the amounts. So the list stays short, and neither names nor counts hidden topics and groups.
+     * Waiting dead letters have one sign for each group.
      */
     public static List<Sign> shown(List<Sign> all, Viewer viewer) {
         List<Sign> shown = new ArrayList<>();
         Map<Type, Sign> ofPartitions = new EnumMap<>(Type.class);
+        Map<String, Sign> ofGroups = new TreeMap<>();
         List<Work> work = new ArrayList<>();
         Map<String, Boolean> isSeen = new HashMap<>();
         for (Sign sign : all) {
             if (sign.partition.isPresent()) {
                 if (isSeen.computeIfAbsent(sign.partition.get().topic(), viewer.seesTopic()::test)
                         && sign.group.map(viewer.seesGroup()::test).orElse(true)) {
-                    Work.in(sign).ifPresentOrElse(work::add, () -> ofPartitions.merge(sign.type, sign, Sign::plus));
+                    if (sign.type == Type.LETTERS_WAIT) {
+                        ofGroups.merge(sign.group.orElseThrow(), sign, Sign::plus);
+                    } else {
+                        Work.in(sign).ifPresentOrElse(work::add, () -> ofPartitions.merge(sign.type, sign, Sign::plus));
+                    }
                 }
             } else if (viewer.seesCluster()) {
                 shown.add(sign);
@@ -150,6 +163,12 @@ public record Sign(Type type, Optional<TopicPartition> partition, Optional<Strin
                     && !viewer.readsTopic().test(sign.partition.orElseThrow().topic());
             shown.add(hidesKey ? sign.withoutKey() : sign);
         }
+        // The reason quotes settings, and names another topic.
+        ofGroups.values()
+                .forEach(sign -> shown.add(
+                        viewer.seesCluster()
+                                ? sign
+                                : new Sign(sign.type, sign.partition, sign.group, sign.amount, "")));
         Work.bounded(work).forEach(row -> shown.add(row.toSign()));
         return shown;
     }

@@ -1,7 +1,9 @@
 package io.ottla.broker.api.sign;
 
+import io.ottla.broker.data.deadletter.DeadLetters;
 import io.ottla.broker.data.follow.KeptOffsets;
 import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.data.partition.FutureRecords;
 import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.data.repair.ReplicaStatus;
 import io.ottla.broker.data.share.HoldUp;
@@ -12,6 +14,7 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.budget.StateBudget;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,6 +86,22 @@ public final class Signs {
         String detail = holdUp.backlog().offset() + " " + holdUp.backlog().key().text();
         return new Sign(
                 Sign.Type.KEY_HOLDS_UP, Optional.of(holdUp.partition()), Optional.of(holdUp.groupId()), 1, detail);
+    }
+
+    public static Sign of(DeadLetters.Wait wait) {
+        return new Sign(
+                Sign.Type.LETTERS_WAIT, Optional.of(wait.source()), Optional.of(wait.groupId()), 1, wait.reason());
+    }
+
+    /** The logs of one shard whose retention a timestamp holds up. */
+    public static List<Sign> ofRetention(FutureRecords records) {
+        return records.timestamps().entrySet().stream()
+                .map(held -> new Sign(
+                        Sign.Type.RETENTION_HELD,
+                        Optional.of(held.getKey()),
+                        1,
+                        Instant.ofEpochMilli(held.getValue()).toString()))
+                .toList();
     }
 
     /** Refusals begin a little below the budget's limit, so this rounds up. */

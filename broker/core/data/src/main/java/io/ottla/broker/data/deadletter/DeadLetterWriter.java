@@ -6,9 +6,9 @@ import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +24,7 @@ public final class DeadLetterWriter implements DeadLetters {
 
     private record OfShard(Map<Outbox.Source, Outbox> outboxes, LineLimit lines) {
         OfShard() {
-            this(new HashMap<>(), new LineLimit(more -> LOG.warn("Dead letters failed {} more times", more)));
+            this(new ConcurrentHashMap<>(), new LineLimit(more -> LOG.warn("Dead letters failed {} more times", more)));
         }
     }
 
@@ -54,5 +54,13 @@ public final class DeadLetterWriter implements DeadLetters {
             outbox.begin();
         }
         outbox.add(records, done);
+    }
+
+    @Override
+    public List<Wait> waits() {
+        return shards.stream()
+                .flatMap(own -> own.outboxes().values().stream())
+                .flatMap(outbox -> outbox.lastingWait().stream())
+                .toList();
     }
 }

@@ -2,6 +2,7 @@ package io.ottla.broker.data.deadletter;
 
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.TopicPartition;
 import java.util.List;
 
 /** Writes the dead letters of share groups (KIP-1191). Call it on the shard that owns the source partition. */
@@ -15,6 +16,13 @@ public interface DeadLetters {
      * @param done called once, in a later message of the same shard
      */
     void write(String groupId, Partition source, List<Range> records, ShardTurn turn, Done done);
+
+    /** The letters that have failed for some seconds. Any thread may ask. */
+    default List<Wait> waits() {
+        return List.of();
+    }
+
+    record Wait(String groupId, TopicPartition source, String reason) {}
 
     /** Records that a group has given up. Both offsets are included. */
     record Range(long firstOffset, long lastOffset, int deliveryCount, Cause cause) {

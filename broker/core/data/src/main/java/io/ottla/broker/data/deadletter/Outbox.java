@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -60,6 +61,9 @@ final class Outbox {
     /** The obstacle that the log has named since the last success; null if none. */
     private String loggedReason;
 
+    /** The obstacle, once the pause between attempts is at its longest; null otherwise. */
+    private volatile String lastingReason;
+
     record Source(String groupId, Partition partition, int leaderEpoch) {
         @Override
         public String toString() {
@@ -94,6 +98,13 @@ final class Outbox {
         this.sender = sender;
         this.lines = lines;
         this.onEnd = onEnd;
+    }
+
+    /** For any thread. */
+    Optional<DeadLetters.Wait> lastingWait() {
+        return Optional.ofNullable(lastingReason)
+                .map(reason -> new DeadLetters.Wait(
+                        source.groupId(), source.partition().name(), reason));
     }
 
     /** Starts to write, in a later message. */
@@ -217,6 +228,7 @@ final class Outbox {
         isFirstBare = false;
         turn.timers().at(turn.nowMs() + pauseMs, nowMs -> begin());
         pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+        lastingReason = pauseMs == LONGEST_PAUSE_MS ? reason : null;
         if (pauseMs == LONGEST_PAUSE_MS && !reason.equals(loggedReason) && lines.admits(turn)) {
             loggedReason = reason;
             LOG.warn("The dead letters of {} wait, and are tried again: {}", source, LogText.printable(reason));
@@ -245,6 +257,7 @@ final class Outbox {
         isFirstBare = false;
         pauseMs = FIRST_PAUSE_MS;
         loggedReason = null;
+        lastingReason = null;
         begin();
         int left = count;
         while (left > 0) {

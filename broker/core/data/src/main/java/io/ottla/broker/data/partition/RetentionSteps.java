@@ -7,6 +7,7 @@ import io.ottla.storage.log.cut.LogRetention;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -29,6 +30,7 @@ public final class RetentionSteps {
     private final Preloads preloads;
     private final SequencedSet<Partition> waiting = new LinkedHashSet<>();
     private final Set<Partition> preloading = new HashSet<>();
+    private final FutureRecords futureRecords = new FutureRecords();
 
     /** The deleted segments since the last pause. */
     private int deletedSegments;
@@ -48,6 +50,11 @@ public final class RetentionSteps {
         this.writes = writes;
         this.flushes = flushes;
         this.preloads = preloads;
+    }
+
+    /** For any thread. */
+    public FutureRecords futureRecords() {
+        return futureRecords;
     }
 
     /** Like {@link #apply}, for a routine deletion: another thread first reads the pages that the deletion will use. */
@@ -135,6 +142,9 @@ public final class RetentionSteps {
             if (deleted > 0 || partition.log().segmentCount() > segments) {
                 burst.touch(partition, turn);
             }
+            futureRecords.note(
+                    partition.name(),
+                    partition.leadership().leads() ? retention.futureTimestamp(turn.nowMs()) : OptionalLong.empty());
             return retention.isUnfinished();
         } catch (Shortage shortage) {
             // The log is unchanged, and the next round tries again.

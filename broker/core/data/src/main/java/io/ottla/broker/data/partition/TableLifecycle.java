@@ -105,6 +105,7 @@ final class TableLifecycle implements PartitionLifecycle, PartitionTable.Departu
         wiring.replicated().forget(partition);
         wiring.handOvers().forget(partition);
         wiring.delayed().forget(partition);
+        wiring.retention().futureRecords().forget(partition.name());
         partition.fail(error);
         table.watchers().gone(partition.name());
         wiring.waits().changed(partition.name(), turn);

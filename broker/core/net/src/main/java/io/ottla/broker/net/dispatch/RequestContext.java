@@ -5,6 +5,7 @@ import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.refusal.Client;
 import io.ottla.broker.refusal.Refusal;
 import io.ottla.storage.budget.Sender;
+import java.net.InetAddress;
 
 /**
  * The facts about a request besides its body. Immutable, so it may be passed to other threads.
@@ -33,6 +34,12 @@ public record RequestContext(
     @Override
     public Sender sender() {
         return connection.senderOf(principal, clientId);
+    }
+
+    /** The client's host as groups name it. As in Kafka, that is a slash and the address, without a host name. */
+    public String memberHost() {
+        InetAddress address = connection.remote().getAddress();
+        return address == null ? connection.remote().getHostString() : "/" + address.getHostAddress();
     }
 
     public Client client() {

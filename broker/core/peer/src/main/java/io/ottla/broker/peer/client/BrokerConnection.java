@@ -41,7 +41,7 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 
 /** A connection to a broker's listener, for one request at a time. For use by one thread. */
-public final class BrokerConnection implements BrokerCalls, AutoCloseable {
+public final class BrokerConnection implements OpenBroker {
     private static final int CONNECT_TIMEOUT_MS = 3_000;
     private static final int ANSWER_BYTES_MAX = 64 << 20;
 
@@ -178,12 +178,12 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
         }
     }
 
-    /** The versions of an API that the broker knows. */
+    @Override
     public VersionRange offered(ApiKey api) {
         return offered.getOrDefault(api, VersionRange.EMPTY);
     }
 
-    /** The certificate that the broker has shown; empty without TLS. */
+    @Override
     public Optional<X509Certificate> certificate() {
         try {
             return socket instanceof SSLSocket tls
@@ -250,7 +250,7 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
         return ApiMessages.readResponse(api.id(), answer, version);
     }
 
-    /** Lengthens the wait for each further answer. */
+    @Override
     public void waitAtLeast(int answerTimeoutMs) throws IOException {
         if (socket.getSoTimeout() > 0 && socket.getSoTimeout() < answerTimeoutMs) {
             socket.setSoTimeout(answerTimeoutMs);

@@ -4,6 +4,7 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.wire.message.ConsumerGroupDescribeRequest;
 import io.ottla.wire.message.ConsumerGroupDescribeResponse;
 import io.ottla.wire.message.ConsumerProtocolAssignment;
+import io.ottla.wire.message.ConsumerProtocolSubscription;
 import io.ottla.wire.message.DescribeGroupsRequest;
 import io.ottla.wire.message.DescribeGroupsResponse;
 import io.ottla.wire.message.ShareGroupDescribeRequest;
@@ -16,19 +17,49 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Asks a coordinator for the members of groups, and their partitions. Each type of group has a request of its own.
  *
  * @param decoder reads an assignment in a classic group
+ * @param subscriptions reads a subscription in a classic group
  */
 public record GroupMembers(
-        BrokerCalls brokers, int coordinator, Function<ByteBuffer, Optional<ConsumerProtocolAssignment>> decoder) {
-    /** @param topics those that its members are to read. A topic may be named several times */
-    public record Group(String id, String state, List<Member> members, List<String> topics) {}
+        BrokerCalls brokers,
+        int coordinator,
+        Function<ByteBuffer, Optional<ConsumerProtocolAssignment>> decoder,
+        Function<ByteBuffer, Optional<ConsumerProtocolSubscription>> subscriptions) {
+    /** Leaves out the subscriptions of classic groups. */
+    public GroupMembers(
+            BrokerCalls brokers, int coordinator, Function<ByteBuffer, Optional<ConsumerProtocolAssignment>> decoder) {
+        this(brokers, coordinator, decoder, _ -> Optional.empty());
+    }
+
+    /**
+     * @param topics those that its members are to read. A topic may be named several times
+     * @param subscribed the topics that consumers ask for, whether or not they have got partitions of them
+     */
+    public record Group(String id, String state, List<Member> members, List<String> topics, Set<String> subscribed) {
+        /**
+         * All partitions of the topics that are assigned or subscribed to.
+         *
+         * @param partitionCounts returns 0 for a topic that does not exist, or is hidden
+         */
+        public Stream<TopicPartition> wantedPartitions(ToIntFunction<String> partitionCounts) {
+            return Stream.concat(topics.stream(), subscribed.stream())
+                    .distinct()
+                    .sorted()
+                    .flatMap(topic -> IntStream.range(0, partitionCounts.applyAsInt(topic))
+                            .mapToObj(index -> new TopicPartition(topic, index)));
+        }
+    }
 
     /** @param partitions those that are assigned to it. In a classic group, a client writes them, and may name anything */
     public record Member(String id, String clientId, String host, List<TopicPartition> partitions) {}
@@ -56,7 +87,12 @@ public record GroupMembers(
                     .toList();
             var topics =
                     members.stream().flatMap(one -> one.partitions().stream()).map(TopicPartition::topic);
-            all.add(reply(group.groupId(), group.groupState(), members.stream(), topics, group.errorCode()));
+            var subscribed = group.members().stream()
+                    .filter(_ -> group.protocolType().equals("consumer"))
+                    .flatMap(one -> subscriptions.apply(one.memberMetadata()).stream())
+                    .flatMap(subscription -> subscription.topics().stream());
+            all.add(reply(
+                    group.groupId(), group.groupState(), members.stream(), topics, subscribed, group.errorCode()));
         }
         return all;
     }
@@ -72,7 +108,8 @@ public record GroupMembers(
             var topics = group.members().stream()
                     .flatMap(one -> assigned(one.targetAssignment()).stream())
                     .map(TopicPartition::topic);
-            all.add(reply(group.groupId(), group.groupState(), members, topics, group.errorCode()));
+            var subscribed = group.members().stream().flatMap(one -> one.subscribedTopicNames().stream());
+            all.add(reply(group.groupId(), group.groupState(), members, topics, subscribed, group.errorCode()));
         }
         return all;
     }
@@ -86,7 +123,7 @@ public record GroupMembers(
                     .map(one ->
                             new Member(one.memberId(), one.clientId(), one.clientHost(), assigned(one.assignment())));
             var topics = group.members().stream().flatMap(one -> one.subscribedTopicNames().stream());
-            all.add(reply(group.groupId(), group.groupState(), members, topics, group.errorCode()));
+            all.add(reply(group.groupId(), group.groupState(), members, topics, Stream.of(), group.errorCode()));
         }
         return all;
     }
@@ -103,14 +140,22 @@ public record GroupMembers(
                             one.clientHost(),
                             assigned(group.topology(), one.assignment())));
             var topics = sources(group.topology(), id -> true);
-            all.add(reply(group.groupId(), group.groupState(), members, topics, group.errorCode()));
+            all.add(reply(group.groupId(), group.groupState(), members, topics, Stream.of(), group.errorCode()));
         }
         return all;
     }
 
     private static Reply<Group> reply(
-            String id, String state, Stream<Member> members, Stream<String> topics, short errorCode) {
-        return Reply.of(new Group(id, state, members.toList(), topics.toList()), errorCode, null);
+            String id,
+            String state,
+            Stream<Member> members,
+            Stream<String> topics,
+            Stream<String> subscribed,
+            short errorCode) {
+        return Reply.of(
+                new Group(id, state, members.toList(), topics.toList(), subscribed.collect(Collectors.toSet())),
+                errorCode,
+                null);
     }
 
     /** The assignments of other protocols, such as that of Connect, name no partitions. */

@@ -23,7 +23,8 @@ public final class KeptConnections implements AutoCloseable {
     private final Map<Integer, PeerAddress> running = new TreeMap<>();
 
     /** Connects, with the user's TLS and login. */
-    public interface Dialer {
+    public interface Dialer extends OpenBroker.Dialer {
+        @Override
         BrokerConnection connect(PeerAddress address) throws IOException;
     }
 

@@ -115,6 +115,10 @@ final class HelpTexts {
             entry("backup_max_age_ms", "Age above which the newest backup is too old"),
             entry("group_lag_records", "Records that the group has not committed, in all partitions of the topic"),
             entry("group_lag_ms", "Age of the oldest record that the group has not committed"),
+            entry("finding", "Findings of this kind that ottla status has for the cluster"),
+            entry(
+                    "findings_complete",
+                    "1 if the last survey for the findings has seen the whole cluster, and 0 otherwise"),
             entry("log_dir_online", "1 while the log directory is in use, 0 after it has failed"),
             entry("log_dir_free_bytes", "Free space on the volume of the log directory"),
             entry("log_dir_volume_bytes", "Size of the volume of the log directory"),

@@ -1,11 +1,14 @@
 package io.ottla.broker.monitoring.scrape;
 
 import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.part.Figures;
 import io.ottla.broker.status.lag.GroupLags;
 import io.ottla.broker.status.lag.OwnQueues;
 import io.ottla.broker.status.traffic.TrafficAccounts;
+import io.ottla.broker.status.watch.FindingCounts;
+import io.ottla.broker.status.wiring.FindingsPart;
 import io.ottla.storage.dirs.LogDir;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +61,19 @@ public final class ScrapedValues implements AutoCloseable {
             lags.backup().ifPresent(mark -> samples.addAll(GroupValues.ofBackup(mark, nowMs)));
             return samples;
         });
+    }
+
+    /** Adds the findings of {@code ottla status}. They are those of the whole cluster, on each broker. */
+    public void add(FindingsPart survey) {
+        add(_ -> survey.findings().map(ScrapedValues::samplesOf).orElse(List.of()));
+    }
+
+    static List<Sample> samplesOf(FindingCounts findings) {
+        List<Sample> samples = new ArrayList<>();
+        samples.add(new Sample.Level(MetricName.of("findings_complete"), findings.isComplete() ? 1 : 0));
+        findings.counts()
+                .forEach((labels, count) -> samples.add(new Sample.Level(new MetricName("finding", labels), count)));
+        return samples;
     }
 
     /** Adds the work of share groups in the partitions that the broker leads. */

@@ -18,6 +18,7 @@ import io.ottla.broker.status.lag.OwnQueues;
 import io.ottla.broker.status.traffic.TrafficAccounts;
 import io.ottla.broker.status.wiring.AccountingPart;
 import io.ottla.broker.status.wiring.BrokerLags;
+import io.ottla.broker.status.wiring.FindingsPart;
 import io.ottla.controller.Controller;
 import io.ottla.storage.dirs.LogDir;
 import java.io.IOException;
@@ -79,6 +80,7 @@ final class MetricsPort implements BrokerPart {
             values.add(metadataDir);
         }
         broker.ifPresent(this::addValuesOf);
+        broker.flatMap(_ -> opened.parts().find(FindingsPart.class)).ifPresent(values::add);
     }
 
     private void addValuesOf(Broker serving) {

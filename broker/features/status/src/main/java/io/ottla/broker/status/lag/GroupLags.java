@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -96,7 +97,9 @@ public final class GroupLags {
      * @throws IOException when the coordinators do not answer
      */
     public List<Lag> read(long nowMs) throws IOException {
-        Map<String, Map<TopicPartition, Progress>> committed = begin(nowMs, groups.all());
+        List<Groups.Listed> listed = groups.all();
+        Map<String, Map<TopicPartition, Progress>> committed = begin(nowMs, listed);
+        addUncommitted(listed, committed);
         Map<TopicPartition, LedPartition> sources = sourcesOf(committed);
         Map<TopicPartition, Long> ends = offsets(sources.values(), PartitionLeaders::ends);
         ages.begin(nowMs);
@@ -139,6 +142,35 @@ public final class GroupLags {
             }
         }
         return found;
+    }
+
+    /** A running group's lag is unknown in a partition with records and without a commit. So its topic's is not 0. */
+    private void addUncommitted(List<Groups.Listed> listed, Map<String, Map<TopicPartition, Progress>> committed) {
+        TopicsImage topics = views.current().image().topics();
+        Map<String, List<TopicPartition>> lacking = new HashMap<>();
+        for (Groups.Listed group : listed) {
+            Set<TopicPartition> known =
+                    committed.getOrDefault(group.id(), Map.of()).keySet();
+            if (!group.isEmpty() && !group.isShare()) {
+                lacking.put(
+                        group.id(),
+                        known.stream()
+                                .map(TopicPartition::topic)
+                                .distinct()
+                                .flatMap(name -> Stream.ofNullable(topics.topic(name)))
+                                .flatMap(topic -> topic.partitions().keySet().stream()
+                                        .map(index -> new TopicPartition(topic.name(), index)))
+                                .filter(name -> !known.contains(name))
+                                .toList());
+            }
+        }
+        var sources = sources(lacking.values().stream().flatMap(List::stream).collect(Collectors.toSet()))
+                .values();
+        Map<TopicPartition, Long> starts = offsets(sources, PartitionLeaders::starts);
+        Map<TopicPartition, Long> ends = offsets(sources, PartitionLeaders::ends);
+        lacking.forEach((group, names) -> names.stream()
+                .filter(name -> ends.getOrDefault(name, Long.MAX_VALUE) > starts.getOrDefault(name, 0L))
+                .forEach(name -> committed.get(group).put(name, Progress.UNKNOWN)));
     }
 
     private static OptionalLong sum(OptionalLong first, OptionalLong second) {

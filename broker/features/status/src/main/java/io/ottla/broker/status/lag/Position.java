@@ -13,6 +13,12 @@ import java.util.function.LongBinaryOperator;
  * @param lagMs the age of the oldest such record; empty if it was not looked up
  */
 public record Position(TopicPartition partition, long committed, OptionalLong lag, OptionalLong lagMs) {
+    /** A partition without a commit. The lag is unknown if it has records, since a consumer may have begun at the end. */
+    public static Position uncommitted(TopicPartition partition, boolean hasRecords) {
+        OptionalLong lag = hasRecords ? OptionalLong.empty() : OptionalLong.of(0);
+        return new Position(partition, -1, lag, lag);
+    }
+
     /**
      * The lag in several partitions, as far as it is known. Empty rather than 0 if it is unknown in one of them.
      */

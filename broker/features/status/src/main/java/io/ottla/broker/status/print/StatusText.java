@@ -8,6 +8,7 @@ import io.ottla.broker.status.ClusterState.Folder;
 import io.ottla.broker.status.ClusterState.Partition;
 import io.ottla.broker.status.Finding;
 import io.ottla.broker.status.Gap;
+import io.ottla.broker.status.Kind;
 import io.ottla.broker.status.Level;
 import io.ottla.broker.status.Quorum;
 import io.ottla.broker.status.rule.Status;
@@ -16,13 +17,18 @@ import io.ottla.broker.text.ShellWord;
 import io.ottla.broker.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
 /** Writes a status for people: the verdict, an overview, the findings, and what was not seen. */
 public record StatusText(CommandLines commands) {
+    /** Further findings of the same kind get only their first line. */
+    private static final int EXPLAINED_MAX = 10;
+
     public List<String> lines(Status status) {
         int more = status.problems().size() - 1;
         List<String> lines = new ArrayList<>();
@@ -41,9 +47,16 @@ public record StatusText(CommandLines commands) {
 
     private List<String> withDetails(List<String> head, List<Finding> findings, List<Gap> gaps) {
         List<String> lines = new ArrayList<>(head);
+        Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
         for (Finding finding : findings) {
-            lines.add("");
+            int count = counts.merge(finding.kind(), 1, Integer::sum);
+            if (count <= EXPLAINED_MAX + 1) {
+                lines.add("");
+            }
             lines.add(finding.kind().level() + " " + finding.kind().id() + ": " + finding.sentence());
+            if (count > EXPLAINED_MAX) {
+                continue;
+            }
             lines.add("  Cause: " + finding.cause());
             lines.add("  To do: " + finding.remedy());
             commands.of(finding.command()).ifPresent(command -> lines.add("    " + command));
@@ -135,9 +148,14 @@ public record StatusText(CommandLines commands) {
     }
 
     private static String groups(ClusterState state) {
+        boolean isWhole = state.gaps().stream().noneMatch(gap -> gap.part() == Gap.Part.GROUPS)
+                && state.partitions().allMatch(Partition::hasLeader)
+                && state.groups().stream()
+                        .allMatch(group -> group.readers().uncommitted().partitions() == 0);
         return state.groups().stream()
                 .max(Comparator.comparingLong(ClusterState.Group::wholeLag))
-                .map(most -> state.groups().size() + "; the largest lag is " + some(most.wholeLag(), "record"))
+                .map(most -> state.groups().size() + "; the largest " + (isWhole ? "" : "known ") + "lag is "
+                        + some(most.wholeLag(), "record"))
                 .orElse("none");
     }
 

@@ -1,11 +1,9 @@
 package io.ottla.broker.status.rule;
 
 import static io.ottla.broker.status.Finding.CONNECTION;
-import static io.ottla.broker.text.Words.some;
 
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.status.ClusterState;
-import io.ottla.broker.status.ClusterState.Group;
 import io.ottla.broker.status.ClusterState.Transaction;
 import io.ottla.broker.status.Finding;
 import io.ottla.broker.status.Kind;
@@ -15,114 +13,21 @@ import io.ottla.broker.text.Words;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The rules for groups and backups that fall behind, and for transactions that stay open. */
+/** The rules for backups that fall behind, and for transactions that stay open. */
 final class ClientRules {
-    /** A group without members is behind at this many records. Consumers that assign their partitions are no members. */
-    private static final long UNREAD_RECORDS = 1_000;
-
     /** Five times the default of {@code transaction.timeout.ms}. */
     private static final Duration OPEN_MAX = Duration.ofMinutes(5);
 
     private ClientRules() {}
 
     static List<Finding> apply(ClusterState state) {
-        return Stream.of(
-                        ofGroups(Kind.GROUP_BEHIND, state, ClientRules::isBehind),
-                        ofGroups(Kind.GROUP_LEFT_OVER, state, group -> group.isLate() && !isBehind(group)),
-                        ofMissedRecords(state),
-                        ofBackup(state),
-                        gapsOfBackup(state),
-                        limitsOfBackup(state),
-                        ofTransactions(state))
+        return Stream.of(ofBackup(state), gapsOfBackup(state), limitsOfBackup(state), ofTransactions(state))
                 .flatMap(Optional::stream)
                 .toList();
-    }
-
-    /** False for a group that has stopped with few records left. It is probably abandoned, and harms nobody. */
-    private static boolean isBehind(Group group) {
-        return group.isLate() && (!group.isEmpty() || group.lag() >= UNREAD_RECORDS);
-    }
-
-    /** Names the group that is furthest behind. Groups with members come first, since the others may be abandoned. */
-    private static Optional<Finding> ofGroups(Kind kind, ClusterState state, Predicate<Group> isHit) {
-        List<Group> hit = state.groups().stream().filter(isHit).toList();
-        return hit.stream()
-                .min(Comparator.comparing(Group::isEmpty).thenComparingLong(group -> -group.lag()))
-                .map(group -> ofGroup(kind, group, hit.size()));
-    }
-
-    private static Finding ofGroup(Kind kind, Group group, int groupCount) {
-        Finding finding = Finding.of(
-                kind,
-                Subject.ofGroup(group.id()),
-                "Group " + Words.name(group.id()) + " is " + some(group.wholeLag(), "record") + " behind"
-                        + (group.isEmpty() ? ", and has no members" : ", by a minute or more")
-                        + (groupCount > 1 ? "; " + groupCount + " groups lag in all" : ""));
-        String tool = toolFor(group);
-        return group.isEmpty()
-                ? finding.because("Its consumers have stopped, or assign their partitions themselves.")
-                        .remedy(
-                                "Start them. Only if the group is abandoned, delete it with its offsets:",
-                                tool,
-                                "--delete",
-                                "--group=" + group.id(),
-                                CONNECTION)
-                : finding.because(
-                                "Its consumers are too slow or too few, or fail at a record. Or producers stamp records with earlier times.")
-                        .remedy(
-                                "Check their logs, or start more of them. For a look at the partitions that lag:",
-                                tool,
-                                "--describe",
-                                "--group=" + group.id(),
-                                CONNECTION);
-    }
-
-    private static String toolFor(Group group) {
-        return switch (group.type().toLowerCase(Locale.ROOT)) {
-            case "share" -> "kafka-share-groups";
-            case "streams" -> "kafka-streams-groups";
-            default -> "groups";
-        };
-    }
-
-    private static Optional<Finding> ofMissedRecords(ClusterState state) {
-        List<Group> hit = state.groups().stream()
-                .filter(group -> group.missed().offsets() > 0)
-                .toList();
-        return hit.stream()
-                .max(Comparator.comparingLong(group -> group.missed().offsets()))
-                .map(group -> missedRecords(group, hit));
-    }
-
-    /** The tool moves an offset outside the log to the log's start. A shift by 0 leaves the other offsets alone. */
-    private static Finding missedRecords(Group group, List<Group> hit) {
-        String sentence = "Group " + Words.name(group.id()) + " has missed up to "
-                + some(group.missed().offsets(), "record") + " of "
-                + Names.shown(group.missed().topics());
-        String all = hit.size() == 1
-                ? ""
-                : " These groups have missed records: "
-                        + Names.shown(hit.stream().map(Group::id).toList()) + ".";
-        return Finding.of(Kind.RECORDS_MISSED, Subject.ofGroup(group.id()), sentence)
-                .because(
-                        "Retention or DeleteRecords has removed records that the group had not committed. Its consumers"
-                                + " get 'offset out of range'. With auto.offset.reset=latest, they also skip the remaining records."
-                                + all)
-                .remedy(
-                        "Raise the topic's retention, or delete the group if it is abandoned. To go on at the oldest remaining record, stop the consumers, and run:",
-                        toolFor(group),
-                        "--reset-offsets",
-                        "--group=" + group.id(),
-                        toolFor(group).equals("groups") ? "--all-topics" : "--all-input-topics",
-                        "--shift-by=0",
-                        "--execute",
-                        CONNECTION);
     }
 
     private static Optional<Finding> ofBackup(ClusterState state) {

@@ -46,8 +46,11 @@ record SignRules(int brokerId, Sign sign) {
                     REPLICA_SLOW,
                     MIRROR_LAG,
                     READS_CROSS_ZONES,
+                    LETTERS_WAIT,
+                    READER_THROTTLED,
                     WORK,
                     WORK_PACED -> null;
+            case RETENTION_HELD -> retentionHeld();
             case REPLICA_OFFLINE -> offline();
             case REPLICA_UNOPENED ->
                 unopened("Remove that cause, and restart the broker. For example, if the files belong to another user,"
@@ -308,6 +311,14 @@ record SignRules(int brokerId, Sign sign) {
         return of(Kind.TRANSACTION_ABORTED, "A transaction in " + partitions() + " was aborted within the last hour")
                 .because("No coordinator knew it, as after a power failure of all nodes.")
                 .remedy("Check if its application misses the records. It can read them with read_uncommitted.");
+    }
+
+    private Finding retentionHeld() {
+        return of(Kind.RETENTION_HELD, "A record from the future holds up the retention of " + partitions())
+                .because("The oldest segment has a record with the timestamp " + sign.detail()
+                        + ". Until that is old enough, no segment expires by its age.")
+                .remedy("Correct the producer's clock, and refuse such records by message.timestamp.after.max.ms."
+                        + " To free the disk, set retention.bytes, or delete the old records.");
     }
 
     private Finding gap() {

@@ -25,6 +25,7 @@ public record Status(ClusterState state, List<Finding> findings) {
                         ReplicaRules.apply(state),
                         SignRules.apply(state),
                         MirrorRules.apply(state),
+                        GroupRules.apply(state),
                         ClientRules.apply(state),
                         RefusalRules.apply(state),
                         SettingRules.apply(state),
@@ -68,6 +69,9 @@ public record Status(ClusterState state, List<Finding> findings) {
                         .anyMatch(group -> !group.isEmpty() && group.missed().offsets() > 0);
         if (has(Kind.CLIENT_REFUSED) || hasRunningGroupMissed) {
             return Optional.of("The cluster is healthy" + scope + ", but clients have problems");
+        }
+        if (has(Kind.LAG_UNKNOWN)) {
+            return Optional.of("The cluster is healthy" + scope + ", but the lag of a group is unknown");
         }
         // Such a group may be abandoned, or may run only at night.
         return has(Kind.RECORDS_MISSED)

@@ -1,8 +1,7 @@
 package io.ottla.broker.status.survey;
 
-import io.ottla.broker.peer.client.BrokerConnection;
-import io.ottla.broker.peer.client.KeptConnections;
 import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.peer.client.OpenBroker;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.status.ClusterState.Partition;
 import io.ottla.broker.status.ClusterState.Topic;
@@ -22,12 +21,12 @@ import java.util.function.BiPredicate;
  * <p>A list of all topics may take tens of megabytes, so the other brokers only tell how far they are. That offset is the
  * epoch of their features.
  */
-record AgreedReplicas(KeptConnections.Dialer dialer) {
+record AgreedReplicas(OpenBroker.Dialer dialer) {
     /** @param offset negative if the broker does not tell it; empty if the broker has just stopped */
     record Position(Entry.Member member, OptionalLong offset) {}
 
     Position positionOf(Entry.Member member) {
-        try (BrokerConnection broker = dialer.connect(member.address())) {
+        try (OpenBroker broker = dialer.connect(member.address())) {
             return new Position(member, OptionalLong.of(Nodes.versions(broker).finalizedFeaturesEpoch()));
         } catch (IOException | MalformedMessage hasJustStopped) {
             return new Position(member, OptionalLong.empty());
@@ -58,7 +57,7 @@ record AgreedReplicas(KeptConnections.Dialer dialer) {
     }
 
     private BiPredicate<Partition, Integer> viewOf(Entry.Member member, int brokers) throws IOException {
-        try (BrokerConnection broker = dialer.connect(member.address())) {
+        try (OpenBroker broker = dialer.connect(member.address())) {
             broker.waitAtLeast(Survey.listTimeoutMs(brokers));
             var known = Topics.partitions(Topics.all(broker));
             return (partition, id) -> !known.containsKey(partition.name())

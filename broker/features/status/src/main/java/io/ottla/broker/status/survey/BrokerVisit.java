@@ -4,13 +4,15 @@ import io.ottla.broker.api.sign.RefusalsField;
 import io.ottla.broker.api.sign.Sign;
 import io.ottla.broker.api.sign.Signs;
 import io.ottla.broker.api.sign.SignsField;
+import io.ottla.broker.coordinator.group.classic.state.ConsumerMetadata;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerCalls;
-import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.peer.client.OpenBroker;
 import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Transactions;
@@ -21,6 +23,7 @@ import io.ottla.broker.status.ClusterState.Presence;
 import io.ottla.broker.status.ClusterState.Transaction;
 import io.ottla.broker.status.Gap;
 import io.ottla.broker.status.Silence;
+import io.ottla.broker.status.lag.Obstacles;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.MalformedMessage;
 import io.ottla.wire.io.RawTaggedField;
@@ -33,6 +36,7 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +60,7 @@ final class BrokerVisit {
     private final List<Folder> folders = new ArrayList<>();
     private final List<Transaction> transactions = new ArrayList<>();
     private final List<Commits> groups = new ArrayList<>();
+    private final Map<String, GroupMembers.Group> members = new HashMap<>();
     private PeerAddress reachedAt;
     private boolean hasAnswered;
     private List<Sign> signs = List.of();
@@ -64,8 +69,8 @@ final class BrokerVisit {
     private boolean isCordoned;
     private Optional<Silence> silence = Optional.empty();
 
-    /** A group with its offsets. */
-    record Commits(Groups.Listed group, List<GroupOffsets.Row> rows) {}
+    /** @param members empty for a group without members, and if they are unknown */
+    record Commits(Groups.Listed group, List<GroupOffsets.Row> rows, Optional<GroupMembers.Group> members) {}
 
     BrokerVisit(Entry.Member member, Identities identities, StoredLogs stored, ClientClock clock, Consumer<Gap> gaps) {
         this.stored = stored;
@@ -96,7 +101,7 @@ final class BrokerVisit {
     /** Returns empty if the broker has answered. */
     private Optional<Silence> ask(PeerAddress address, Survey.Purpose purpose) {
         boolean hasToldSigns = false;
-        try (BrokerConnection broker = identities.dialer().connect(address)) {
+        try (OpenBroker broker = identities.dialer().connect(address)) {
             if (!identities.mayBe(member.id(), broker)) {
                 return Optional.of(Silence.ofStranger(identities.nameAt(address)));
             }
@@ -124,7 +129,7 @@ final class BrokerVisit {
     }
 
     /** Any broker shows the certificate of this listener. */
-    private List<Sign> signsOf(BrokerConnection broker) {
+    private List<Sign> signsOf(OpenBroker broker) {
         return broker
                 .certificate()
                 .flatMap(shown -> Signs.ofCertificate(member.address().toString(), shown, clock.nowMs()))
@@ -133,7 +138,7 @@ final class BrokerVisit {
     }
 
     /** Returns false if the user may not describe the cluster. */
-    private boolean readFolders(BrokerConnection broker) throws IOException {
+    private boolean readFolders(OpenBroker broker) throws IOException {
         var reply = Nodes.folders(broker, BrokerCalls.ANY, null);
         if (reply.isForbidden()) {
             gaps.accept(Survey.CLUSTER_REFUSED);
@@ -167,7 +172,7 @@ final class BrokerVisit {
     }
 
     /** Coordinators may wait for other brokers. So a failure here is a gap, and no fault of this broker. */
-    private void readClients(BrokerConnection broker, Survey.Purpose purpose) {
+    private void readClients(OpenBroker broker, Survey.Purpose purpose) {
         try {
             readTransactions(broker);
             if (purpose == Survey.Purpose.STATUS) {
@@ -182,7 +187,7 @@ final class BrokerVisit {
         gaps.accept(new Gap(part, "some " + things + " of broker " + member.id() + ": " + reason));
     }
 
-    private void readTransactions(BrokerConnection broker) throws IOException {
+    private void readTransactions(OpenBroker broker) throws IOException {
         Reply<List<Transactions.Open>> open = Transactions.open(broker, BrokerCalls.ANY);
         if (!open.isOk()) {
             noteGap(Gap.Part.TRANSACTIONS, "transactions", open.reason());
@@ -193,7 +198,7 @@ final class BrokerVisit {
     }
 
     /** Share groups come last, so the others stay if their offsets are late. */
-    private void readGroups(BrokerConnection broker) throws IOException {
+    private void readGroups(OpenBroker broker) throws IOException {
         Reply<List<Groups.Listed>> listed =
                 Groups.in(broker.ask(BrokerCalls.ANY, Groups.notAbandoned(), ListGroupsResponse.class));
         if (!listed.isOk()) {
@@ -206,12 +211,31 @@ final class BrokerVisit {
                 .filter(group -> !hidden.contains(group.id()))
                 .collect(Collectors.partitioningBy(Groups.Listed::isShare));
         for (List<Groups.Listed> some : Parts.ofAtMost(GROUPS_OF_REQUEST, byIsShare.get(false))) {
-            var request = GroupOffsets.commits(ids(some));
+            readMembers(broker, some);
+            var request = Obstacles.commitsWithLosses(ids(some));
             add(some, GroupOffsets.in(broker.ask(BrokerCalls.ANY, request, OffsetFetchResponse.class)));
         }
         for (List<Groups.Listed> some : Parts.ofAtMost(GROUPS_OF_REQUEST, byIsShare.get(true))) {
+            readMembers(broker, some);
             var request = GroupOffsets.starts(ids(some));
             add(some, GroupOffsets.in(broker.ask(BrokerCalls.ANY, request, DescribeShareGroupOffsetsResponse.class)));
+        }
+    }
+
+    private void readMembers(OpenBroker broker, List<Groups.Listed> some) throws IOException {
+        var asked =
+                new GroupMembers(broker, BrokerCalls.ANY, ConsumerMetadata::assignment, ConsumerMetadata::subscription);
+        var byType =
+                some.stream().filter(group -> !group.isEmpty()).collect(Collectors.groupingBy(Groups.Listed::type));
+        for (var ofType : byType.entrySet()) {
+            for (Reply<GroupMembers.Group> reply : asked.describe(ofType.getKey(), ids(ofType.getValue()))) {
+                if (reply.isOk()) {
+                    members.put(reply.value().id(), reply.value());
+                } else if (reply.error() == ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
+                    gaps.accept(new Gap(
+                            Gap.Part.GROUPS, "the members of some groups. They need Describe on the group's topics."));
+                }
+            }
         }
     }
 
@@ -231,7 +255,7 @@ final class BrokerVisit {
             } else if (!reply.isOk()) {
                 noteGap(Gap.Part.GROUPS, "groups", reply.error().text());
             }
-            groups.add(new Commits(group, reply.value()));
+            groups.add(new Commits(group, reply.value(), Optional.ofNullable(members.remove(group.id()))));
         }
     }
 

@@ -1,9 +1,9 @@
 package io.ottla.broker.status.survey;
 
 import io.ottla.broker.peer.PeerAddress;
-import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.MissingApiException;
 import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.peer.client.OpenBroker;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.wire.api.ApiKey;
 import java.io.IOException;
@@ -19,7 +19,7 @@ import java.util.Optional;
 public record Entry(PeerAddress address, String clusterId, List<Member> members) {
     public record Member(int id, PeerAddress address, boolean isFenced, Optional<String> rack) {}
 
-    public static Entry ask(PeerAddress address, BrokerConnection broker) throws IOException {
+    public static Entry ask(PeerAddress address, OpenBroker broker) throws IOException {
         if (broker.offered(ApiKey.METADATA).isEmpty()) {
             throw new MissingApiException("this is a controller's port, and the command needs a broker's");
         }

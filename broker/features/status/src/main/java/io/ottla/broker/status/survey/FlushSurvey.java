@@ -1,8 +1,7 @@
 package io.ottla.broker.status.survey;
 
-import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.Configs;
-import io.ottla.broker.peer.client.KeptConnections;
+import io.ottla.broker.peer.client.OpenBroker;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.status.Durability;
 import io.ottla.controller.configdef.OttlaConfigKeys;
@@ -91,12 +90,12 @@ final class FlushSurvey {
     }
 
     /** Returns empty if no topic takes a default, or if the broker does not tell it. */
-    Optional<Default> defaultOf(Entry.Member member, KeptConnections.Dialer dialer) {
+    Optional<Default> defaultOf(Entry.Member member, OpenBroker.Dialer dialer) {
         List<ConfigResource> topics = topicsWithDefaults();
         if (topics.isEmpty()) {
             return Optional.empty();
         }
-        try (BrokerConnection broker = dialer.connect(member.address())) {
+        try (OpenBroker broker = dialer.connect(member.address())) {
             List<Setting> settings = Configs.describe(broker, topics, KEYS).stream()
                     .filter(Reply::isOk)
                     .flatMap(reply -> Setting.in(reply.value()).stream())

@@ -2,9 +2,8 @@ package io.ottla.broker.status.survey;
 
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerCalls;
-import io.ottla.broker.peer.client.BrokerConnection;
-import io.ottla.broker.peer.client.KeptConnections;
 import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.peer.client.OpenBroker;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.MalformedMessage;
@@ -16,11 +15,11 @@ import java.io.IOException;
  * Finds out which broker answers at an address. A broker does not tell its id, but refuses a request that names another
  * (KIP-1242), and then closes the connection. Older brokers tell only their cluster.
  */
-record Identities(KeptConnections.Dialer dialer, Entry entry) {
+record Identities(OpenBroker.Dialer dialer, Entry entry) {
     private static final int FIRST_VERSION_WITH_NODE = 5;
 
     /** False if the answers on this connection are known to come from another broker. */
-    boolean mayBe(int id, BrokerConnection broker) throws IOException {
+    boolean mayBe(int id, OpenBroker broker) throws IOException {
         return checksIds(broker) ? accepts(id, broker) : clusterOf(broker).equals(entry.clusterId());
     }
 
@@ -35,7 +34,7 @@ record Identities(KeptConnections.Dialer dialer, Entry entry) {
 
     /** Names the broker at an address, for the user. */
     String nameAt(PeerAddress address) throws IOException {
-        try (BrokerConnection broker = dialer.connect(address)) {
+        try (OpenBroker broker = dialer.connect(address)) {
             if (!clusterOf(broker).equals(entry.clusterId())) {
                 return "a broker of another cluster";
             }
@@ -49,16 +48,16 @@ record Identities(KeptConnections.Dialer dialer, Entry entry) {
     }
 
     private boolean isAt(PeerAddress address, int id) throws IOException {
-        try (BrokerConnection broker = dialer.connect(address)) {
+        try (OpenBroker broker = dialer.connect(address)) {
             return checksIds(broker) && accepts(id, broker);
         }
     }
 
-    private static boolean checksIds(BrokerConnection broker) {
+    private static boolean checksIds(OpenBroker broker) {
         return broker.offered(ApiKey.API_VERSIONS).contains(FIRST_VERSION_WITH_NODE);
     }
 
-    private boolean accepts(int id, BrokerConnection broker) throws IOException {
+    private boolean accepts(int id, OpenBroker broker) throws IOException {
         var request = new ApiVersionsRequest()
                 .clientSoftwareName("ottla")
                 .clientSoftwareVersion("1")
@@ -68,7 +67,7 @@ record Identities(KeptConnections.Dialer dialer, Entry entry) {
                 != ErrorCode.REBOOTSTRAP_REQUIRED.code();
     }
 
-    private static String clusterOf(BrokerConnection broker) throws IOException {
+    private static String clusterOf(OpenBroker broker) throws IOException {
         return Nodes.registered(broker, false).value().clusterId();
     }
 }

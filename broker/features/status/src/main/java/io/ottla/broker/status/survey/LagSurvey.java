@@ -1,7 +1,9 @@
 package io.ottla.broker.status.survey;
 
+import io.ottla.broker.coordinator.group.offset.Losses;
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.LedPartition;
@@ -9,8 +11,12 @@ import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.broker.status.ClusterState.Group;
 import io.ottla.broker.status.ClusterState.Missed;
 import io.ottla.broker.status.Gap;
+import io.ottla.broker.status.Readers;
+import io.ottla.broker.status.Readers.Uncommitted;
 import io.ottla.broker.status.lag.AskedLeaders;
 import io.ottla.broker.status.lag.LagAges;
+import io.ottla.broker.status.lag.Obstacles;
+import io.ottla.broker.status.lag.Obstacles.Obstacle;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.MetadataResponse;
@@ -20,11 +26,16 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,9 +58,12 @@ final class LagSurvey {
     private final long nowMs;
     private final Consumer<Gap> gaps;
     private final Map<Integer, List<Reader>> byLeader = new HashMap<>();
+    private final Map<Uuid, String> names = new HashMap<>();
+    private final Map<String, Integer> partitionCounts = new HashMap<>();
+    private final Map<TopicPartition, LedPartition> sources = new HashMap<>();
 
     /** @param backlog the lag of a share group, which its coordinator tells; -1 for other groups */
-    private record Reader(String group, LedPartition source, long nextOffset, long backlog) {
+    private record Reader(String group, LedPartition source, long nextOffset, long backlog, Standing standing) {
         TopicPartition partition() {
             return source.partition();
         }
@@ -64,23 +78,58 @@ final class LagSurvey {
          */
         long missed(Map<TopicPartition, Long> starts) {
             long offsets = from(starts).nextOffset - nextOffset;
-            return backlog >= 0 || offsets == 1 ? 0 : offsets;
+            return backlog >= 0 || offsets == 1 || !standing.hasCommitted ? 0 : offsets;
         }
 
         /** Deleted records wait for nobody. */
         Reader from(Map<TopicPartition, Long> starts) {
-            return new Reader(group, source, Math.max(nextOffset, starts.getOrDefault(partition(), 0L)), backlog);
+            return new Reader(
+                    group, source, Math.max(nextOffset, starts.getOrDefault(partition(), 0L)), backlog, standing);
         }
     }
 
-    /**
-     * The lag of a group in some partitions.
-     *
-     * @param missed the offsets between the committed ones and the starts of the logs
-     */
-    record Lag(String group, long records, Missed missed, boolean isLate) {
-        private Lag plus(Lag other) {
-            return new Lag(group, records + other.records, missed.plus(other.missed), isLate || other.isLate);
+    /** @param isUnassigned true if the group has members, and none of them has the partition */
+    private record Standing(boolean hasCommitted, boolean isUnassigned, Optional<Losses> losses) {}
+
+    /** The lag of a group in some partitions. Used by one thread at a time. */
+    static final class Lag {
+        private final String group;
+        private final SortedSet<String> unassigned = new TreeSet<>();
+        private final List<Obstacle> obstacles = new ArrayList<>();
+        private long records;
+        private boolean isLate;
+        private Missed missed = Missed.NONE;
+        private Uncommitted uncommitted = Uncommitted.NONE;
+
+        private Lag(String group) {
+            this.group = group;
+        }
+
+        /** True if the age of this reader's records would change nothing. */
+        private boolean isSettled(Reader reader) {
+            return reader.standing.hasCommitted ? isLate : uncommitted.isLate();
+        }
+
+        private void add(Reader reader, long waiting, boolean isOld) {
+            if (reader.standing.hasCommitted) {
+                records += waiting;
+                isLate |= isOld;
+            } else {
+                uncommitted = uncommitted.plus(new Uncommitted(1, waiting, isOld));
+            }
+            if (reader.standing.isUnassigned) {
+                unassigned.add(reader.partition().topic());
+            }
+        }
+
+        private Lag absorb(Lag other) {
+            records += other.records;
+            isLate |= other.isLate;
+            missed = missed.plus(other.missed);
+            uncommitted = uncommitted.plus(other.uncommitted);
+            unassigned.addAll(other.unassigned);
+            obstacles.addAll(other.obstacles);
+            return this;
         }
     }
 
@@ -88,35 +137,62 @@ final class LagSurvey {
         this.groups = groups;
         this.nowMs = nowMs;
         this.gaps = gaps;
-        Map<Uuid, String> names = new HashMap<>();
-        Map<TopicPartition, LedPartition> sources = new HashMap<>();
         for (MetadataResponseTopic topic : metadata.topics()) {
             names.put(topic.topicId(), topic.name());
-            for (var partition : topic.partitions()) {
-                var name = new TopicPartition(topic.name(), partition.partitionIndex());
-                sources.put(name, new LedPartition(topic.topicId(), name, partition.leaderId()));
-            }
+            partitionCounts.put(topic.name(), topic.partitions().size());
+            LedPartition.allOf(topic).forEach(source -> sources.put(source.partition(), source));
         }
-        for (BrokerVisit.Commits commits : groups) {
-            if (commits.group().id().equals(BackupMark.GROUP)) {
-                // A backup always lags between its runs. It is judged by the age of its point.
-                continue;
-            }
-            for (GroupOffsets.Row row : commits.rows()) {
-                boolean isKnown = row.offset().next() >= 0
-                        && (row.lag() >= 0 || !commits.group().isShare());
-                row.offset()
-                        .named(names::get)
-                        .map(sources::get)
-                        .filter(any -> isKnown)
-                        .ifPresent(source -> byLeader.computeIfAbsent(source.leader(), unused -> new ArrayList<>())
-                                .add(new Reader(
-                                        commits.group().id(),
-                                        source,
-                                        row.offset().next(),
-                                        row.lag())));
-            }
+        // A backup always lags between its runs. It is judged by the age of its point.
+        groups.stream()
+                .filter(commits -> !commits.group().id().equals(BackupMark.GROUP))
+                .flatMap(commits -> readersOf(commits).stream())
+                .forEach(reader -> byLeader.computeIfAbsent(reader.source().leader(), _ -> new ArrayList<>())
+                        .add(reader));
+    }
+
+    /** The partitions in which a group has an offset, and those that its consumers ask for. */
+    private Collection<Reader> readersOf(BrokerVisit.Commits commits) {
+        Groups.Listed group = commits.group();
+        Optional<Set<TopicPartition>> assigned = commits.members()
+                .filter(LagSurvey::isStable)
+                .map(known -> known.members().stream()
+                        .flatMap(member -> member.partitions().stream())
+                        .collect(Collectors.toSet()));
+        Predicate<TopicPartition> isUnassigned =
+                name -> assigned.filter(all -> !all.contains(name)).isPresent();
+        Map<TopicPartition, Reader> readers = new LinkedHashMap<>();
+        // A row with losses follows the plain row of its partition, and replaces it.
+        for (GroupOffsets.Row row : commits.rows()) {
+            long next = row.offset().next();
+            Optional<Losses> losses = Losses.in(row.fields());
+            boolean isKnown = group.isShare() ? next >= 0 && row.lag() >= 0 : next >= 0 || losses.isPresent();
+            row.offset()
+                    .named(names::get)
+                    .map(sources::get)
+                    .filter(_ -> isKnown)
+                    .ifPresent(source -> {
+                        var standing = new Standing(next >= 0, isUnassigned.test(source.partition()), losses);
+                        readers.put(
+                                source.partition(),
+                                new Reader(group.id(), source, Math.max(0, next), row.lag(), standing));
+                    });
         }
+        commits.members().filter(_ -> !group.isShare()).stream()
+                .flatMap(known -> known.wantedPartitions(topic -> partitionCounts.getOrDefault(topic, 0)))
+                .filter(sources::containsKey)
+                .forEach(name -> readers.computeIfAbsent(
+                        name,
+                        _ -> new Reader(
+                                group.id(),
+                                sources.get(name),
+                                0,
+                                -1,
+                                new Standing(false, isUnassigned.test(name), Optional.empty()))));
+        return readers.values();
+    }
+
+    private static boolean isStable(GroupMembers.Group group) {
+        return group.state().equalsIgnoreCase("Stable");
     }
 
     boolean needs(int leader) {
@@ -134,33 +210,34 @@ final class LagSurvey {
         LagAges samples = new LagAges(new AskedLeaders(broker), SAMPLES_MAX);
         ages.begin(nowMs);
         samples.begin(nowMs);
+        Obstacles obstacles = new Obstacles(broker);
+        obstacles.begin(nowMs);
         Map<String, Lag> lags = new HashMap<>();
-        readers.stream()
-                .filter(reader -> reader.missed(starts) > 0)
-                .forEach(reader -> lags.merge(
-                        reader.group(),
-                        new Lag(
-                                reader.group(),
-                                0,
-                                new Missed(
-                                        reader.missed(starts),
-                                        Set.of(reader.partition().topic())),
-                                false),
-                        Lag::plus));
+        for (Reader reader : readers) {
+            if (reader.missed(starts) > 0) {
+                Lag lag = lags.computeIfAbsent(reader.group(), Lag::new);
+                lag.missed = lag.missed.plus(new Missed(
+                        reader.missed(starts), Set.of(reader.partition().topic())));
+            }
+        }
         for (Reader reader : lagging) {
+            Lag lag = lags.computeIfAbsent(reader.group(), Lag::new);
             long end = ends.get(reader.partition());
             long young = firstYoung.getOrDefault(reader.partition(), reader.nextOffset());
             long old = Math.min(reader.lag(end), (young < 0 ? end : young) - reader.nextOffset());
-            boolean isSettled =
-                    lags.containsKey(reader.group()) && lags.get(reader.group()).isLate();
-            boolean isLate = isSettled
+            boolean isLate = lag.isSettled(reader)
                     || old >= SURELY_RECORDS
                     || (old > 0 && isOld(ages, reader, end))
                     || (old < 0
                             && reader.lag(end) >= SURELY_RECORDS
                             && ageMs(samples, reader, end).orElse(0) >= Group.LATE_MS);
-            lags.merge(reader.group(), new Lag(reader.group(), reader.lag(end), Missed.NONE, isLate), Lag::plus);
+            lag.add(reader, reader.lag(end), isLate);
+            reader.standing()
+                    .losses()
+                    .ifPresent(losses ->
+                            obstacles.check(reader.group(), reader.source(), reader.nextOffset(), end, losses));
         }
+        lags.values().forEach(lag -> lag.obstacles.addAll(obstacles.of(lag.group)));
         return lags.values();
     }
 
@@ -195,22 +272,35 @@ final class LagSurvey {
 
     /** Sums up the answers of the leaders. */
     List<Group> groups(List<Lag> lags) {
-        Map<String, Lag> sums = lags.stream().collect(Collectors.toMap(Lag::group, lag -> lag, Lag::plus));
+        Map<String, Lag> sums =
+                lags.stream().collect(Collectors.toMap(lag -> lag.group, lag -> lag, Lag::absorb, HashMap::new));
         return groups.stream()
                 .sorted(Comparator.comparing(commits -> commits.group().id()))
-                .map(commits -> {
-                    Groups.Listed group = commits.group();
-                    Lag lag = sums.getOrDefault(group.id(), new Lag(group.id(), 0, Missed.NONE, false));
-                    boolean isEmpty = group.state().equalsIgnoreCase("Empty");
-                    return new Group(
-                            group.id(),
-                            group.type(),
-                            isEmpty,
-                            lag.records(),
-                            lag.missed(),
-                            lag.isLate(),
-                            BackupMark.of(group.id(), commits.rows()));
-                })
+                .map(commits ->
+                        group(commits, sums.computeIfAbsent(commits.group().id(), Lag::new)))
                 .toList();
+    }
+
+    private static Group group(BrokerVisit.Commits commits, Lag lag) {
+        Groups.Listed group = commits.group();
+        List<Readers.Client> clients = commits.members().stream()
+                .flatMap(known -> known.members().stream())
+                .map(member -> new Readers.Client(member.clientId(), member.host()))
+                .toList();
+        var readers = new Readers(
+                clients,
+                !clients.isEmpty() && !isStable(commits.members().orElseThrow()),
+                lag.unassigned,
+                lag.uncommitted,
+                lag.obstacles.stream().sorted(Obstacle.WORST_FIRST).toList());
+        return new Group(
+                group.id(),
+                group.type(),
+                group.isEmpty(),
+                lag.records,
+                lag.missed,
+                lag.isLate,
+                BackupMark.of(group.id(), commits.rows()),
+                readers);
     }
 }

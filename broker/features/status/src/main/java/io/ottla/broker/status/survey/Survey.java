@@ -2,11 +2,10 @@ package io.ottla.broker.status.survey;
 
 import io.ottla.broker.api.sign.RefusalsField;
 import io.ottla.broker.peer.client.BrokerCalls;
-import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.ClientClock;
-import io.ottla.broker.peer.client.KeptConnections;
 import io.ottla.broker.peer.client.MissingApiException;
 import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.peer.client.OpenBroker;
 import io.ottla.broker.peer.client.Reassignments;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
@@ -62,7 +61,7 @@ public final class Survey {
 
     private static final int LIST_MS_PER_BROKER = 200;
 
-    private final KeptConnections.Dialer dialer;
+    private final OpenBroker.Dialer dialer;
     private final Entry entry;
     private final Purpose purpose;
     private final ClientClock clock;
@@ -80,7 +79,7 @@ public final class Survey {
         STOP
     }
 
-    public Survey(KeptConnections.Dialer dialer, Entry entry, Purpose purpose, ClientClock clock) {
+    public Survey(OpenBroker.Dialer dialer, Entry entry, Purpose purpose, ClientClock clock) {
         this.dialer = dialer;
         this.entry = entry;
         this.purpose = purpose;
@@ -156,7 +155,7 @@ public final class Survey {
     }
 
     private TopicSurvey topics() throws IOException {
-        try (BrokerConnection broker = dialer.connect(entry.address())) {
+        try (OpenBroker broker = dialer.connect(entry.address())) {
             broker.waitAtLeast(listTimeoutMs(entry.members().size()));
             return TopicSurvey.ask(broker, gaps::add);
         }
@@ -168,7 +167,7 @@ public final class Survey {
     }
 
     private <R> R askEntry(BrokerCalls.Question<R> question) throws IOException {
-        try (BrokerConnection broker = dialer.connect(entry.address())) {
+        try (OpenBroker broker = dialer.connect(entry.address())) {
             return question.ask(broker);
         }
     }
@@ -228,7 +227,7 @@ public final class Survey {
     }
 
     private Collection<LagSurvey.Lag> lagsAt(Entry.Member leader, LagSurvey lags) {
-        try (BrokerConnection broker = dialer.connect(leader.address())) {
+        try (OpenBroker broker = dialer.connect(leader.address())) {
             return lags.at(leader.id(), broker);
         } catch (IOException | MalformedMessage e) {
             gaps.add(new Gap(

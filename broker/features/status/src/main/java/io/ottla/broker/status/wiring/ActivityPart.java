@@ -39,6 +39,7 @@ public final class ActivityPart implements BrokerPart {
                         "The connections for the history",
                         () -> connections.ifMade().ifPresent(PeerCalls::close));
         node.hooks().answer(new ActivityQuestion(this::report));
+        node.hooks().answer(new DeliveriesQuestion(broker));
     }
 
     private Reporter newReporter(Broker broker) {

@@ -5,10 +5,11 @@ import io.ottla.broker.part.BrokerPart;
 import io.ottla.broker.part.Feature;
 import io.ottla.broker.part.Node;
 import io.ottla.broker.status.StatusKeys;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A broker's reports on its traffic and its groups, for {@code ottla hot} and the history of consoles. */
+/** A broker's reports on its traffic and its groups, for the commands, the metrics and the history of consoles. */
 public final class StatusFeature implements Feature {
     @Override
     public FeatureKeys keys() {
@@ -17,10 +18,11 @@ public final class StatusFeature implements Feature {
 
     @Override
     public List<BrokerPart> partsOf(Node node) {
-        if (!StatusKeys.accountsTraffic(node.settings())) {
-            return List.of(new ActivityPart(node, Optional.empty()));
-        }
-        AccountingPart accounting = new AccountingPart(node);
-        return List.of(accounting, new ActivityPart(node, Optional.of(accounting)));
+        Optional<AccountingPart> accounting =
+                StatusKeys.accountsTraffic(node.settings()) ? Optional.of(new AccountingPart(node)) : Optional.empty();
+        List<BrokerPart> parts = new ArrayList<>(accounting.stream().toList());
+        parts.add(new ActivityPart(node, accounting));
+        parts.add(new FindingsPart(node));
+        return parts;
     }
 }

@@ -196,7 +196,16 @@ class StatusRulesTest {
     @EnumSource(
             value = Sign.Type.class,
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"ANSWERS_LATE", "DISK_FILLS", "MIRROR_LAG", "READS_CROSS_ZONES", "WORK", "WORK_PACED"})
+            names = {
+                "ANSWERS_LATE",
+                "DISK_FILLS",
+                "LETTERS_WAIT",
+                "MIRROR_LAG",
+                "READER_THROTTLED",
+                "READS_CROSS_ZONES",
+                "WORK",
+                "WORK_PACED"
+            })
     void eachSignHasACauseAndARemedy(Sign.Type type) {
         facts.second(
                 ROOMY,

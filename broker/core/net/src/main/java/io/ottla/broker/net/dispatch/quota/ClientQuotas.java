@@ -33,6 +33,7 @@ public final class ClientQuotas implements ImageListener, RequestQuota {
     private final List<Shard> shards;
     private final List<QuotaLedger> ledgers;
     private final QuotaWindow window;
+    private final ThrottledReaders throttledReaders = new ThrottledReaders();
     private volatile QuotaBook book = QuotaBook.EMPTY;
 
     /** Null unless the node has MBeans. */
@@ -49,6 +50,10 @@ public final class ClientQuotas implements ImageListener, RequestQuota {
     /** Reports each use, also by clients without a limit while any limit of that kind exists. */
     public void reportTo(QuotaProbe given) {
         probe = given;
+    }
+
+    public ThrottledReaders throttledReaders() {
+        return throttledReaders;
     }
 
     /** Wraps the callback of a charge, so that the probe learns of the use. */
@@ -127,6 +132,11 @@ public final class ClientQuotas implements ImageListener, RequestQuota {
                     (ledger, nowMs) -> ledger.chargeIfWithin(QuotaLedger.Kind.FETCHED, limit, (double) bytes, nowMs),
                     quotas.reporting(
                             ClientQuotaKey.CONSUMER_BYTE_RATE, limit, ms -> ms > 0 ? 0 : bytes, throttleTimeMs));
+        }
+
+        /** See {@link ThrottledReaders#note}. */
+        public void noteThrottled(RequestContext client, int throttleTimeMs) {
+            quotas.throttledReaders.note(client, throttleTimeMs);
         }
 
         /** Charges records that are sent even if the client is throttled. */

@@ -1,12 +1,12 @@
-package io.ottla.broker.console;
+package io.ottla.broker.status.lag;
 
 import io.ottla.broker.coordinator.group.offset.Losses;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
-import io.ottla.broker.status.lag.AskedLeaders;
-import io.ottla.broker.status.lag.LagAges;
 import io.ottla.storage.TopicPartition;
+import io.ottla.wire.message.OffsetFetchRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +22,7 @@ import java.util.Set;
  * that a record was waiting at the time, since an idle group's offset also stays when its members restart. For use by
  * one thread.
  */
-final class Obstacles {
+public final class Obstacles {
     /** Each look-up may read a megabyte, but is not repeated while the offset stays. */
     private static final int AGES_OF_ROUND = 32;
 
@@ -33,15 +33,25 @@ final class Obstacles {
     private long nowMs;
 
     /** @param losses how often members have left while the group stood at this offset */
-    record Obstacle(TopicPartition partition, long offset, int losses) {}
+    public record Obstacle(TopicPartition partition, long offset, int losses) {
+        public static final Comparator<Obstacle> WORST_FIRST =
+                Comparator.comparingInt(Obstacle::losses).reversed().thenComparing(Obstacle::partition);
+    }
 
-    Obstacles(BrokerCalls brokers) {
+    public Obstacles(BrokerCalls brokers) {
         this.brokers = brokers;
         this.ages = new LagAges(new AskedLeaders(brokers), AGES_OF_ROUND);
     }
 
+    /** The request for the committed offsets of these groups, and for their {@link Losses}. */
+    public static OffsetFetchRequest commitsWithLosses(List<String> groups) {
+        OffsetFetchRequest request = GroupOffsets.commits(groups);
+        request.groups().forEach(group -> group.unknownTaggedFields(Losses.WANTED));
+        return request;
+    }
+
     /** Begins a round, and forgets the obstacles of the last one. */
-    void begin(long atMs) {
+    public void begin(long atMs) {
         nowMs = atMs;
         ages.begin(atMs);
         byGroup.clear();
@@ -49,16 +59,14 @@ final class Obstacles {
     }
 
     /** Notes an obstacle if a record has waited during the losses. Without an offset, that is the log's first record. */
-    void check(String group, Snapshot.Topic topic, int index, long committed, Losses losses) {
-        Snapshot.Partition read = topic.partitions().get(index);
-        var source = new LedPartition(topic.id(), new TopicPartition(topic.name(), index), read.leader());
-        long ageMs = ages.position(group, source, Math.max(0, committed), read.endOffset())
+    public void check(String group, LedPartition source, long committed, long endOffset, Losses losses) {
+        long ageMs = ages.position(group, source, Math.max(0, committed), endOffset)
                 .lagMs()
                 .orElse(0);
         if (ageMs > 0 && nowMs - ageMs <= losses.sinceMs()) {
             logStart(source)
                     .map(start -> Math.max(start, committed))
-                    .filter(offset -> offset < read.endOffset())
+                    .filter(offset -> offset < endOffset)
                     .ifPresent(offset -> byGroup.computeIfAbsent(group, unused -> new ArrayList<>())
                             .add(new Obstacle(source.partition(), offset, losses.count())));
         }
@@ -79,9 +87,9 @@ final class Obstacles {
     }
 
     /** The obstacles of a group. The one with the most losses comes first. */
-    List<Obstacle> of(String group) {
+    public List<Obstacle> of(String group) {
         return byGroup.getOrDefault(group, List.of()).stream()
-                .sorted(Comparator.comparingInt(Obstacle::losses).reversed().thenComparing(Obstacle::partition))
+                .sorted(Obstacle.WORST_FIRST)
                 .toList();
     }
 }
