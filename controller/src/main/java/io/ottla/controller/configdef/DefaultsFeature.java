@@ -27,7 +27,7 @@ public final class DefaultsFeature {
     }
 
     /** The part of a broker's file that it has told; empty for Kafka, and for releases up to 1.0.0. */
-    static Optional<BrokerConfigs> in(BrokerRegistration broker) {
+    public static Optional<BrokerConfigs> in(BrokerRegistration broker) {
         return broker.features().keySet().stream()
                 .filter(name -> name.startsWith(PREFIX))
                 .findFirst()

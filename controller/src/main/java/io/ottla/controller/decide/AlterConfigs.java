@@ -31,6 +31,7 @@ public record AlterConfigs(Map<ConfigResource, Map<String, Optional<String>>> co
         List<VersionedRecord> records = new ArrayList<>();
         Map<ConfigResource, Optional<ApiError>> outcomes = new LinkedHashMap<>();
         TeamLedger teams = new TeamLedger(input);
+        ProtectedRetention protection = new ProtectedRetention(input);
         configs.forEach((resource, values) -> {
             SortedMap<String, Optional<String>> changes = new TreeMap<>(values);
             for (String key : input.image().configs().of(resource).keySet()) {
@@ -40,7 +41,9 @@ public record AlterConfigs(Map<ConfigResource, Map<String, Optional<String>>> co
             }
             ConfigChange change = ConfigChange.of(resource, changes, input)
                     .checkedBy(input.policy(), resource, values.keySet())
+                    .checkedBy(protection, resource)
                     .admittedBy(teams, resource);
+            protection.note(resource, change);
             records.addAll(change.records());
             outcomes.put(resource, change.error());
         });

@@ -123,6 +123,11 @@ record ConfigChange(List<VersionedRecord> records, Optional<ApiError> error) {
         return refusal.isEmpty() ? this : new ConfigChange(List.of(), refusal);
     }
 
+    ConfigChange checkedBy(ProtectedRetention protection, ConfigResource resource) {
+        Optional<ApiError> refusal = protection.refusal(resource, this);
+        return refusal.isEmpty() ? this : new ConfigChange(List.of(), refusal);
+    }
+
     private static Optional<ApiError> refusalOf(
             ConfigResource resource, String key, String value, DecisionInput input) {
         boolean broker = resource.type() == ConfigResource.Type.BROKER;

@@ -43,8 +43,12 @@ public record IncrementalAlterConfigs(Map<ConfigResource, Map<String, Change>> c
         List<VersionedRecord> records = new ArrayList<>();
         Map<ConfigResource, Optional<ApiError>> outcomes = new LinkedHashMap<>();
         TeamLedger teams = new TeamLedger(input);
+        ProtectedRetention protection = new ProtectedRetention(input);
         changes.forEach((resource, keys) -> {
-            ConfigChange change = change(resource, keys, input).admittedBy(teams, resource);
+            ConfigChange change = change(resource, keys, input)
+                    .checkedBy(protection, resource)
+                    .admittedBy(teams, resource);
+            protection.note(resource, change);
             records.addAll(change.records());
             outcomes.put(resource, change.error());
         });

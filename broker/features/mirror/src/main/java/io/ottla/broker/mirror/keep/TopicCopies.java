@@ -10,12 +10,14 @@ import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.controller.configdef.RetentionLimits;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.decide.Ids;
 import io.ottla.controller.decide.RestoreTopic;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.remote.Era;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
 import java.util.Collection;
@@ -81,20 +83,35 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
         for (var settings :
                 new SourceSettings(round).read(round.followedTopics()).entrySet()) {
             String name = settings.getKey();
-            var edits = CopiedSettings.edits(round.view.image().configs().ofTopic(name), settings.getValue());
-            if (!edits.isEmpty()) {
-                Reply<Void> changed = Configs.change(round.own, ConfigResource.topic(name), edits, false);
-                if (!changed.isOk()) {
-                    round.failed(
-                            changed,
-                            Gap.Kind.TOPIC_SETTINGS.gap(
-                                    name,
-                                    List.of(name),
-                                    "cannot change the settings of " + name + ": " + changed.reason(),
-                                    "Change the setting that is refused at the source, or the one that it conflicts with here."));
-                }
-            }
+            copy(name, CopiedSettings.edits(round.view.image().configs().ofTopic(name), settings.getValue()));
         }
+    }
+
+    /** A protected mirror refuses a lower retention. It still needs the other settings, such as a larger record size. */
+    void copy(String name, List<AlterableConfig> edits) throws IOException {
+        var others = edits.stream()
+                .filter(edit -> !RetentionLimits.KEYS.contains(edit.name()))
+                .toList();
+        if (change(name, edits) == ErrorCode.POLICY_VIOLATION && others.size() < edits.size()) {
+            change(name, others);
+        }
+    }
+
+    private ErrorCode change(String name, List<AlterableConfig> edits) throws IOException {
+        if (edits.isEmpty()) {
+            return ErrorCode.NONE;
+        }
+        Reply<Void> changed = Configs.change(round.own, ConfigResource.topic(name), edits, false);
+        if (!changed.isOk()) {
+            round.failed(
+                    changed,
+                    Gap.Kind.TOPIC_SETTINGS.gap(
+                            name,
+                            List.of(name),
+                            "cannot change the settings of " + name + ": " + changed.reason(),
+                            "Change the setting that is refused at the source, or the one that it conflicts with here."));
+        }
+        return changed.error();
     }
 
     /** The mirror gets a new id. With the source's, a leftover folder of an earlier mirror would pass for a replica. */

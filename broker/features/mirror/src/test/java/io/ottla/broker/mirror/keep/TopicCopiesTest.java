@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Configs;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
@@ -16,12 +17,15 @@ import io.ottla.wire.message.CreateTopicsResponse;
 import io.ottla.wire.message.CreateTopicsResponse.CreatableTopicResult;
 import io.ottla.wire.message.DescribeConfigsResponse;
 import io.ottla.wire.message.DescribeConfigsResponse.DescribeConfigsResult;
+import io.ottla.wire.message.IncrementalAlterConfigsRequest;
+import io.ottla.wire.message.IncrementalAlterConfigsResponse;
 import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseBroker;
 import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import io.ottla.wire.record.metadata.ConfigRecord;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -30,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Counts the requests of a round whose mirrors cannot be created. */
+/** Counts the requests of a round whose mirrors cannot be created or changed. */
 class TopicCopiesTest {
     private int requests;
 
@@ -57,6 +61,26 @@ class TopicCopiesTest {
 
         // One request asks for the default number of replicas, and one tries the topic.
         assertThat(requests).isEqualTo(2 * 5);
+    }
+
+    @Test
+    void aRefusedRetentionStopsNoOtherSetting() throws IOException {
+        List<String> made = new ArrayList<>();
+        Round round = addMissing(0, (brokerId, call) -> {
+            var wanted =
+                    ((IncrementalAlterConfigsRequest) call.newest()).resources().getFirst();
+            var keys = wanted.configs().stream().map(edit -> edit.name()).toList();
+            boolean isRefused = keys.contains("retention.ms");
+            made.addAll(isRefused ? List.of() : keys);
+            var result = new IncrementalAlterConfigsResponse.AlterConfigsResourceResponse()
+                    .errorCode((isRefused ? ErrorCode.POLICY_VIOLATION : ErrorCode.NONE).code());
+            return new IncrementalAlterConfigsResponse().responses(List.of(result));
+        });
+
+        new TopicCopies(round, new SplittableRandom(1), 0)
+                .copy("t0", Configs.setting(Map.of("retention.ms", "168", "max.message.bytes", "5000000")));
+
+        assertThat(made).containsExactly("max.message.bytes");
     }
 
     private static Round addMissing(int count, BrokerCalls own) throws IOException {

@@ -1,0 +1,139 @@
+package io.ottla.controller.decide;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.configdef.DefaultsFeature;
+import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.controller.image.ConfigResource;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.record.metadata.RegisterBrokerRecord;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A protected topic refuses each setting by which it would keep fewer records. */
+class ProtectedRetentionTest {
+    private static final String PROTECTION = OttlaConfigKeys.DELETION_PROTECTION;
+    private static final ConfigResource ORDERS = ConfigResource.topic("orders");
+
+    private final DecidingCluster cluster = DecidingCluster.latest().withBrokers(1);
+
+    /** The broker's file keeps records for 1,000 s. The controller's own default is a week. */
+    @BeforeEach
+    void createTopic() {
+        cluster.withTopic("orders", List.of(List.of(1)));
+        cluster.setTopicConfig("orders", PROTECTION, "true");
+        String told = DefaultsFeature.nameFor(BrokerConfigs.of(Map.of("log.retention.ms", "1000000")));
+        cluster.apply(new RegisterBrokerRecord()
+                .brokerId(1)
+                .features(List.of(new RegisterBrokerRecord.BrokerFeature().name(told))));
+    }
+
+    /** A key without a value is removed. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                                                       | retention.ms=168                          | true
+                                                       | retention.ms=1000000                      | false
+                                                       | retention.ms=2000000                      | false
+                                                       | retention.ms=-1                           | false
+                                                       | retention.bytes=5000000000                | true
+                                                       | retention.ms=-1 retention.bytes=5         | true
+                                                       | cleanup.policy=compact,delete             | false
+            retention.ms=-1                            | retention.ms=9000000000                   | true
+            retention.ms=2000000                       | retention.ms                              | true
+            retention.ms=500                           | retention.ms                              | false
+            cleanup.policy=compact                     | cleanup.policy=delete                     | true
+            cleanup.policy=compact                     | cleanup.policy=compact,delete             | true
+            cleanup.policy=compact                     | cleanup.policy                            | true
+            cleanup.policy=compact                     | retention.ms=168                          | false
+            cleanup.policy=compact                     | cleanup.policy=delete retention.ms=-1     | false
+                                                       | ottla.deletion.protection.enabled=false retention.ms=168 | true
+            ottla.deletion.protection.enabled=false    | retention.ms=168                          | false
+            ottla.deletion.protection.enabled=false    | ottla.deletion.protection.enabled=true retention.ms=168 | false
+            """)
+    void onlyAChangeThatKeepsFewerRecordsIsRefused(String present, String wanted, boolean isRefused) {
+        if (present != null) {
+            cluster.setTopicConfig("orders", present.split("=", 2)[0], present.split("=", 2)[1]);
+        }
+        var before = cluster.image().configs().of(ORDERS);
+
+        Optional<ApiError> refusal = change(ORDERS, wanted);
+
+        assertThat(refusal.map(ApiError::code))
+                .isEqualTo(Optional.of(ErrorCode.POLICY_VIOLATION).filter(_ -> isRefused));
+        assertThat(cluster.image().configs().of(ORDERS).equals(before)).isEqualTo(isRefused);
+        refusal.ifPresent(error -> assertThat(error.message()).contains("orders", PROTECTION + "=false"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', log.retention.ms=168, retention.ms=1000000",
+        "1, log.retention.ms=168, retention.ms=1000000",
+        "'', log.retention.bytes=168, retention.bytes=-1"
+    })
+    void aLowerDefaultWaitsUntilTheTopicHasItsOwnValue(String broker, String lower, String own) {
+        var brokers = new ConfigResource(ConfigResource.Type.BROKER, broker);
+
+        assertThat(change(brokers, lower).orElseThrow().message()).contains("orders", "on the topic itself");
+
+        assertThat(change(ORDERS, own)).isEmpty();
+        assertThat(change(brokers, lower)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void twoChangesOfOneRequestCountTogether(boolean isTopicFirst) {
+        cluster.setTopicConfig("orders", "retention.ms", "1000000");
+        var changes = new LinkedHashMap<ConfigResource, Map<String, IncrementalAlterConfigs.Change>>();
+        changes.put(ORDERS, edits("retention.ms"));
+        changes.put(ConfigResource.CLUSTER_DEFAULT, edits("log.retention.ms=168"));
+
+        var outcomes = cluster.accept(new IncrementalAlterConfigs(isTopicFirst ? changes : changes.reversed(), false));
+
+        assertThat(outcomes.values()).extracting(Optional::isPresent).containsExactly(false, true);
+    }
+
+    @Test
+    void aRequestThatReplacesAllSettingsCannotDropTheRetention() {
+        cluster.setTopicConfig("orders", "retention.ms", "-1");
+
+        assertThat(cluster.accept(new AlterConfigs(Map.of(ORDERS, Map.of()), false))
+                        .get(ORDERS))
+                .map(ApiError::code)
+                .contains(ErrorCode.POLICY_VIOLATION);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BACKUP, false", "east, true"})
+    void anUnfinishedRestoreMaySetItsRetentionButNoMirror(String name, boolean isRefused) {
+        new TopicMirror.Source(name, 0, 0, DecidingCluster.directory(1), "other")
+                .keysFor(TopicMirror.State.PROMOTING)
+                .forEach((key, value) -> cluster.setTopicConfig("orders", key, value));
+
+        assertThat(change(ORDERS, "retention.ms=168").isPresent()).isEqualTo(isRefused);
+    }
+
+    private Optional<ApiError> change(ConfigResource resource, String words) {
+        return cluster.accept(new IncrementalAlterConfigs(Map.of(resource, edits(words)), false))
+                .get(resource);
+    }
+
+    private static Map<String, IncrementalAlterConfigs.Change> edits(String words) {
+        Map<String, IncrementalAlterConfigs.Change> edits = new TreeMap<>();
+        for (String word : words.split(" ", -1)) {
+            String[] pair = word.split("=", 2);
+            edits.put(
+                    pair[0],
+                    pair.length == 2 ? new IncrementalAlterConfigs.Set(pair[1]) : new IncrementalAlterConfigs.Delete());
+        }
+        return edits;
+    }
+}
