@@ -34,11 +34,43 @@ async function changeSetting (page, fits) {
   await page.getByRole('alert').getByText('soon').waitFor()
   await value.fill('7200000')
   await value.press('Enter')
-  await page.getByText('does not restore them').waitFor()
+  await page.getByText('deletes no record now').waitFor()
   match(page.troubles.shift(), /422/)
   await fits(page, 'setting')
   await button(page, 'Change the setting').click()
   await page.getByRole('cell', { name: '7200000' }).waitFor()
+}
+
+async function countLoss (page, { admin, producer }, fits) {
+  const [groupId, topic, hourMs] = ['slow/<b>', 'quiet-11', 3600000]
+  const loss = page.locator('.plan .loss')
+  const preview = async (name, value) => {
+    await page.getByLabel('Setting', { exact: true }).fill(name)
+    await page.getByRole('dialog').getByLabel('Value').fill(value)
+    await button(page, 'Preview').click()
+  }
+  await producer.send({ topic, messages: [50, 40, 30, 0].map(hours => ({ value: 'old', timestamp: `${Date.now() - hours * hourMs}` })) })
+  await admin.setOffsets({ groupId, topic, partitions: [{ partition: 0, offset: '1' }] })
+
+  for (const name of ['Empty topic', 'Preview']) await button(page, name).click()
+  match(await loss.innerText(), /at most 4 of 4 records.*slow\/<b> \(3 records\)/)
+  for (const name of ['Back', 'Cancel', 'Change a setting']) await button(page, name).click()
+  await preview('retention.ms', '1d')
+  await button(page, 'Change the setting anyway').waitFor()
+  match(await loss.innerText(), /at most 3 of 4 records, written up to about \d{4}-.*not read them: slow\/<b> \(2 records\)/)
+  await fits(page, 'loss')
+  await button(page, 'Back').click()
+  await preview('retention.ms', '3d')
+  await button(page, 'Change the setting').waitFor()
+  match(await loss.innerText(), /deletes no record now\.$/)
+
+  await button(page, 'Back').click()
+  await preview('ottla.deletion.protection.enabled', 'true')
+  for (const name of ['Change the setting', 'Change a setting']) await button(page, name).click()
+  await preview('retention.ms', '1d')
+  await page.getByRole('alert').getByText('is protected from deletion').waitFor()
+  match(page.troubles.shift(), /422/)
+  await admin.deleteGroups([groupId])
 }
 
 async function deleteTopic (page, { admin, producer }, fits) {
@@ -102,6 +134,7 @@ export const actionCases = (load, onPage, fits) => ({
     await createByKeyboard(page, load, fits)
     await changeSetting(page, fits)
   }),
+  'a preview counts the records that go, and a protected topic refuses to lose them': onPage('#/topics/quiet-11', page => countLoss(page, load, fits)),
   'a topic is deleted after a preview of what is lost': onPage('#/topics/quiet-10', page => deleteTopic(page, load, fits)),
   'the start page leads to a group that lags, and a reset applies its preview': onPage('#/', page => resetLaggard(page, load, fits)),
   'a hot key is named, and so is the member that reads its partition': onPage('#/groups/shipping', page => findHotKey(page, fits))

@@ -6,6 +6,7 @@ import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.provision.RetentionPreview;
 import io.ottla.broker.provision.Steps;
 import io.ottla.broker.provision.Survey;
 import io.ottla.broker.provision.format.ResourceFiles;
@@ -155,6 +156,7 @@ final class ApplyProgram extends ClientCommand {
             NeededMechanisms needed = survey.mechanisms(declared, notes::add);
             Plan plan = survey.planToMatch(declared, needed);
             List<Problem> problems = new ArrayList<>(plan.errors());
+            notes.addAll(new RetentionPreview(client, ClientClock.REAL.nowMs()).notesOn(plan.changes()));
             Leftovers leftovers = survey.leftovers(declared, notes::add);
             notes.addAll(leftovers.ofDeclaredUsers());
             if (parsed.has(CHECK)) {

@@ -5,6 +5,7 @@ import io.ottla.broker.cli.listing.TopicListing;
 import io.ottla.broker.cli.listing.TopicOffsets;
 import io.ottla.broker.cli.listing.TopicTables;
 import io.ottla.broker.cli.manage.TopicChanges;
+import io.ottla.broker.cli.manage.TopicEmptyings;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Topics.NewTopic;
 import io.ottla.broker.provision.plan.BriefRetention;
@@ -24,7 +25,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The commands {@code ottla topics create}, {@code alter}, {@code delete}, {@code list} and {@code describe}. */
+/** The commands {@code ottla topics create}, {@code alter}, {@code empty}, {@code delete}, {@code list} and {@code describe}. */
 final class TopicStepsProgram extends ShortForm {
     private static final Option<List<String>> NAMES = Option.words("NAME...", "The names of the topics.");
     private static final Option<Integer> PARTITIONS = Option.integer(
@@ -67,9 +68,13 @@ final class TopicStepsProgram extends ShortForm {
                 .with(force("Also makes a change that deletes records, moves keys or weakens a guarantee."));
         Usage delete = step("Deletes topics. A name is never a pattern.")
                 .with(NAMES, force("Also deletes a topic that has records."));
-        return steps("Creates, alters, deletes, lists and describes topics.")
+        return steps("Creates, alters, empties, deletes, lists and describes topics.")
                 .step("create", create)
                 .step("alter", alter)
+                .step(
+                        "empty",
+                        step("Deletes all records of topics. Their settings, and the offsets of groups, stay.")
+                                .with(NAMES, DRY_RUN, force("Also empties a topic that has records.")))
                 .step("delete", delete)
                 .step(
                         "list",
@@ -86,6 +91,10 @@ final class TopicStepsProgram extends ShortForm {
         return switch (parsed.step()) {
             case "create" -> create(parsed);
             case "alter" -> alter(parsed);
+            case "empty" -> {
+                List<String> names = names(parsed, parsed.words());
+                yield change(parsed, (client, outcome) -> new TopicEmptyings(client, outcome).empty(names));
+            }
             case "delete" -> {
                 List<String> names = names(parsed, parsed.words());
                 yield change(

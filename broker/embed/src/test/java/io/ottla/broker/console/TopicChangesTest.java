@@ -48,6 +48,21 @@ class TopicChangesTest {
                 .doesNotContain("early");
     }
 
+    @Test
+    void aLowerRetentionCountsItsRecords() throws Exception {
+        String settings = "topics/brief/settings";
+        user.createTopic("brief", 1);
+        user.produce("brief", 0, "only");
+
+        assertThat(user.preview(settings, "{'name':'retention.ms','value':'30d'}")
+                        .body())
+                .doesNotContain("loss");
+        assertAnswer(user.preview(settings, "{'name':'retention.ms','value':'1d'}"), 200, "'none':true");
+        var plan = user.preview(settings, "{'name':'retention.bytes','value':'0'}");
+        assertAnswer(plan, 200, "1 of 1 record");
+        assertAnswer(user.apply(settings, plan.body()), 200, "'value':'0'");
+    }
+
     @ParameterizedTest
     @CsvSource({"cleanup.policy, compact", "ottla.deletion.protection.enabled, true"})
     void aSettingThatKeepsTheMessagesIsNamed(String key, String value) throws Exception {

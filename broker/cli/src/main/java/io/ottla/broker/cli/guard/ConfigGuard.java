@@ -2,6 +2,8 @@ package io.ottla.broker.cli.guard;
 
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.manage.Outcome;
+import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.provision.RetentionPreview;
 import io.ottla.broker.provision.SettingSurvey;
 import io.ottla.broker.provision.plan.SettingHarms;
 import io.ottla.broker.text.option.KafkaOptions;
@@ -39,6 +41,9 @@ final class ConfigGuard implements Guard {
         for (ConfigResource resource : resources(options)) {
             try (CommandClient client = cluster.connect()) {
                 new SettingSurvey(client).harms(resource, set, unset).forEach(outcome::harm);
+                new RetentionPreview(client, ClientClock.REAL.nowMs())
+                        .of(resource, set, unset)
+                        .ifPresent(told -> outcome.note(told.text()));
             }
         }
     }

@@ -64,7 +64,7 @@ public final class Outcome {
                 done -> new Done(done.action(), done.name(), done.text() + byName.getOrDefault(done.name(), "")));
     }
 
-    void note(String text) {
+    public void note(String text) {
         notes.add(text);
     }
 

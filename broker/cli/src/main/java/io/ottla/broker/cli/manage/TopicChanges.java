@@ -11,6 +11,7 @@ import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.peer.client.Topics.NewTopic;
+import io.ottla.broker.provision.RetentionPreview;
 import io.ottla.broker.provision.SettingSurvey;
 import io.ottla.broker.provision.Steps;
 import io.ottla.broker.provision.Survey;
@@ -135,6 +136,7 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
             return;
         }
         plan.notes().forEach(outcome::note);
+        new RetentionPreview(client, clock.nowMs()).notesOn(plan.changes()).forEach(outcome::note);
         plan.harms().forEach(harm -> outcome.harm(harm.text()));
         if (plan.changes().isEmpty()) {
             outcome.note("nothing to change");

@@ -68,6 +68,13 @@ const topicDeletion = topic => ({
   outcome: done => `Deleted the topic ${done.topic}`
 })
 
+const FATE_OF_DELETED_RECORDS = 'This cannot be undone.'
+
+const losesRecords = plan => plan.loss?.none === false
+
+/** Tells which records a change deletes, and which groups have not read them. */
+const lossNote = plan => h('p', { class: losesRecords(plan) ? 'loss warning' : 'loss' }, plan.loss && plain(plan.loss.text), losesRecords(plan) && ` ${FATE_OF_DELETED_RECORDS}`)
+
 const topicEmptying = topic => ({
   subject: topic.name,
   path: `topics/${part(topic.name)}/emptying`,
@@ -78,7 +85,8 @@ const topicEmptying = topic => ({
   preview: plan => [
     figures(['Topic', plan.topic], ['Messages', plan.recordCount === 0 ? 'none' : `up to ${whole.format(plan.recordCount)}`]),
     h('div', null, plan.id === topic.id && figures(['Read by', readers(topic, topic)])),
-    h('p', { class: 'warning' }, 'This cannot be undone. Messages that arrive after this preview stay.')
+    lossNote(plan),
+    h('p', null, 'Messages that arrive after this preview stay.')
   ],
   outcome: done => `Emptied the topic ${done.topic}`
 })
@@ -96,7 +104,8 @@ const topicGrowth = topic => ({
   outcome: done => `Added ${some(done.partitions - done.before, 'partition')} to ${topic.name}`
 })
 
-const DELETES_RECORDS = /^(log\.)?(retention\.|cleanup\.policy)/
+/** No preview can count the records that compaction removes. A removed policy may give way to one that compacts. */
+const beginsCompaction = plan => /^(log\.)?cleanup\.policy$/.test(plan.name) && !plan.before?.includes('compact') && (plan.value ?? plan.inherited ?? '').includes('compact')
 
 /** Changes a setting of the topic, group or broker at an address. */
 const settingChange = (address, subject) => ({
@@ -125,8 +134,10 @@ const settingChange = (address, subject) => ({
   preview: plan => [
     h('p', { class: 'foreign' }, plan.name),
     figures(['Now', settingValue(plan.name, plan.before)], ['Afterwards', plan.value === null ? plan.inherited ?? 'the default' : settingValue(plan.name, plan.value)]),
-    h('p', { class: 'warning' }, DELETES_RECORDS.test(plan.name) && 'This setting decides which records are deleted. Changing it back does not restore them.')
+    lossNote(plan),
+    h('p', { class: 'warning' }, beginsCompaction(plan) && 'Compaction keeps only the last record of each key. Changing the setting back does not restore the others.')
   ],
+  isRisky: losesRecords,
   outcome: done => (done.value === null ? `Removed ${done.name} for ${subject}` : [`Set ${done.name} for ${subject} to `, settingValue(done.name, done.value)])
 })
 

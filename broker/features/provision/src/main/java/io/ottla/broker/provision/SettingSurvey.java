@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -134,13 +135,22 @@ public record SettingSurvey(BrokerCalls brokers) {
                 all.inherited().forEach(after::putIfAbsent);
                 yield SettingHarms.inGroup(resource.name(), all.values(all::isOwn), after);
             }
-            case BROKER -> harmsInDefaults(resource, set, unset);
+            case BROKER ->
+                defaults(resource, set, unset)
+                        .map(both -> SettingHarms.inDefaults(both.before(), both.after()))
+                        .orElse(List.of());
             case BROKER_LOGGER, CLIENT_METRICS, UNKNOWN -> List.of();
         };
     }
 
-    /** For a change to all brokers, the first broker stands for the others, but without its own dynamic values. */
-    private List<String> harmsInDefaults(ConfigResource resource, Map<String, String> set, Set<String> unset)
+    /** The values of {@link Found#GUARDED_KEYS} for a topic without its own, around a change of the brokers. */
+    record Defaults(Map<String, String> before, Map<String, String> after) {}
+
+    /**
+     * Empty if a value is invalid. For a change to all brokers, the first broker stands for the others, but without its
+     * own dynamic values.
+     */
+    Optional<Defaults> defaults(ConfigResource resource, Map<String, String> set, Set<String> unset)
             throws IOException {
         boolean isOfAll = resource.equals(ConfigResource.CLUSTER_DEFAULT);
         // This request also tells the client the brokers' addresses.
@@ -161,9 +171,9 @@ public record SettingSurvey(BrokerCalls brokers) {
             }
         }
         try {
-            return SettingHarms.inDefaults(topicDefaults(before), topicDefaults(after));
+            return Optional.of(new Defaults(topicDefaults(before), topicDefaults(after)));
         } catch (InvalidConfigException leftToTheClusterToRefuse) {
-            return List.of();
+            return Optional.empty();
         }
     }
 

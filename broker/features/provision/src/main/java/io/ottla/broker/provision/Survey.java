@@ -322,7 +322,7 @@ public final class Survey {
     }
 
     /** Asks a broker, since the synonyms in a topic's description lack a retention in hours or minutes. */
-    private Map<String, String> topicDefaults(MetadataResponse metadata) {
+    Map<String, String> topicDefaults(MetadataResponse metadata) {
         return metadata.brokers().stream()
                 .findFirst()
                 .map(broker -> defaultsAt(broker.nodeId()))

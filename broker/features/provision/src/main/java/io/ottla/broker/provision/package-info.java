@@ -10,6 +10,7 @@
  * </pre>
  *
  * <p>{@code ottla apply} makes the cluster match. A starting broker only adds, by {@link Additions}. Neither deletes a
- * topic or a user. A run that was cut short is simply repeated.
+ * topic or a user. A run that was cut short is simply repeated. {@link RetentionPreview} tells which records a
+ * change would delete.
  */
 package io.ottla.broker.provision;

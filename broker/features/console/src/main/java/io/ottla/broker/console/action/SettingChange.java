@@ -38,7 +38,7 @@ record SettingChange(ClusterClient client, Configured owner) implements Action {
     }
 
     private JsonObject send(Fields fields, boolean validateOnly) throws IOException, Refusal {
-        fields.allow("name", "value", "before", "inherited", Actions.APPLIED, Actions.DECLARED);
+        fields.allow("name", "value", "before", "inherited", LossCount.FIELD, Actions.APPLIED, Actions.DECLARED);
         if (!fields.names().contains("value")) {
             throw Refusal.wrong("value must be a text, or null to remove the setting");
         }
@@ -57,6 +57,11 @@ record SettingChange(ClusterClient client, Configured owner) implements Action {
                 .put("name", setting.name())
                 .put("before", setting.value())
                 .put("value", value);
+        if (validateOnly) {
+            new LossCount(client)
+                    .ofSetting(owner.resource(), setting.name(), value)
+                    .ifPresent(loss -> plan.put(LossCount.FIELD, loss));
+        }
         return value == null ? plan.put("inherited", setting.inherited()) : plan;
     }
 

@@ -29,7 +29,7 @@ public final class RefusedChangeException extends IOException {
         }
     }
 
-    RefusedChangeException(Kind kind, String message) {
+    public RefusedChangeException(Kind kind, String message) {
         super(message);
         this.kind = kind;
     }
