@@ -3,6 +3,7 @@ package io.ottla.formats.avro;
 import io.ottla.formats.encode.Encoding;
 import io.ottla.registry.format.Direction;
 import io.ottla.registry.format.Effort;
+import io.ottla.registry.format.Field;
 import io.ottla.registry.format.Footprint;
 import io.ottla.registry.format.Format.Strictness;
 import io.ottla.registry.format.Incompatibility;
@@ -118,6 +119,11 @@ final class AvroSchema implements ParsedSchema {
         if (root.getType() != Schema.Type.BYTES) {
             new ValueCheck(layout, new Input(payload)).checkAll(root);
         }
+    }
+
+    @Override
+    public List<Field> fields(Optional<String> message) {
+        return AvroFields.of(root);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.ottla.formats.json.text.JsonText;
 import io.ottla.formats.json.text.Printing;
 import io.ottla.registry.format.Direction;
 import io.ottla.registry.format.Effort;
+import io.ottla.registry.format.Field;
 import io.ottla.registry.format.Footprint;
 import io.ottla.registry.format.Format.Strictness;
 import io.ottla.registry.format.Incompatibility;
@@ -129,6 +130,11 @@ final class JsonSchema implements ParsedSchema {
         if (fault.isPresent()) {
             throw new UndecodableException(fault.get());
         }
+    }
+
+    @Override
+    public List<Field> fields(Optional<String> message) {
+        return JsonSchemaFields.of(root);
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.ottla.formats.protobuf.print.Style;
 import io.ottla.formats.protobuf.syntax.FileParser;
 import io.ottla.registry.format.Direction;
 import io.ottla.registry.format.Effort;
+import io.ottla.registry.format.Field;
 import io.ottla.registry.format.Footprint;
 import io.ottla.registry.format.Format.Strictness;
 import io.ottla.registry.format.Incompatibility;
@@ -153,6 +154,11 @@ final class ProtobufSchema implements ParsedSchema {
     @Override
     public void check(ByteBuffer payload) throws UndecodableException {
         payloads.check(payload);
+    }
+
+    @Override
+    public List<Field> fields(Optional<String> message) {
+        return Messages.fieldsOf(file, message);
     }
 
     @Override

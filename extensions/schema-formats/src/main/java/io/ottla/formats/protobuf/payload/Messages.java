@@ -7,6 +7,7 @@ import io.ottla.formats.json.text.Printing;
 import io.ottla.formats.protobuf.model.Maps;
 import io.ottla.formats.protobuf.model.Names;
 import io.ottla.formats.protobuf.model.WireWriter;
+import io.ottla.registry.format.Field;
 import io.ottla.registry.format.UnencodableException;
 import io.ottla.registry.format.Written;
 import java.util.ArrayList;
@@ -46,6 +47,10 @@ public final class Messages {
 
     public static Optional<String> sampleOf(FileDescriptor file, Optional<String> name) {
         return find(file, name).flatMap(MessageSample::of);
+    }
+
+    public static List<Field> fieldsOf(FileDescriptor file, Optional<String> name) {
+        return find(file, name).map(MessageFields::of).orElse(List.of());
     }
 
     private static Optional<Descriptor> find(FileDescriptor file, Optional<String> name) {

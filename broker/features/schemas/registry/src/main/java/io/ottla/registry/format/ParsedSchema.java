@@ -108,6 +108,15 @@ public interface ParsedSchema {
         return Optional.empty();
     }
 
+    /**
+     * Returns the declared fields of a record or an object. Any other schema has one field with the name {@link #WHOLE}.
+     *
+     * @param message one of {@link #messages}; empty for the first
+     */
+    default List<Field> fields(Optional<String> message) {
+        return List.of();
+    }
+
     /** The full names of the messages that a record may be, with the default first. Only Protobuf has any. */
     default List<String> messages() {
         return List.of();
