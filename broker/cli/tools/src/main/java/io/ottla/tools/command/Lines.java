@@ -7,6 +7,8 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.InterruptedIOException;
 import java.io.Reader;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -40,16 +42,26 @@ public final class Lines {
 
     /** @param lengthMax the most characters of a line */
     public Lines(InputStream in, int lengthMax) throws IOException {
+        this.reader = readerOf(in, StandardCharsets.UTF_8);
+        this.lengthMax = lengthMax;
+    }
+
+    /**
+     * Returns the text of an input. Pass its pieces to {@link FileText#checkLine}.
+     *
+     * @param unmarked the encoding of an input without a byte order mark
+     */
+    public static Reader readerOf(InputStream in, Charset unmarked) throws IOException {
         InputStream bytes = new BufferedInputStream(in);
         // Two bytes tell UTF-16 from UTF-8. A terminal may send no more, if the first line is short.
-        bytes.mark(2);
-        byte[] start = bytes.readNBytes(2);
+        int markBytes = unmarked.equals(StandardCharsets.UTF_8) ? 2 : 3;
+        bytes.mark(markBytes);
+        byte[] start = bytes.readNBytes(markBytes);
         bytes.reset();
-        if (Arrays.equals(start, GZIP_START)) {
+        if (Arrays.equals(Arrays.copyOf(start, GZIP_START.length), GZIP_START)) {
             throw new IOException("it is compressed with gzip; unpack it first, for example by 'gzip -dc'");
         }
-        reader = new InputStreamReader(bytes, FileText.decoderFor(start));
-        this.lengthMax = lengthMax;
+        return new InputStreamReader(bytes, FileText.decoderFor(start, unmarked));
     }
 
     /** The number of the last line, from 1. */

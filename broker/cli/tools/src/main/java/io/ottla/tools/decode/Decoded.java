@@ -38,6 +38,11 @@ public record Decoded(String json, Framed.Pointer pointer, Map<String, String> t
                 schema.doubtAbout(framed.payload()));
     }
 
+    /** The message of Protobuf that it is. Empty for a file's first. */
+    public Optional<String> message() {
+        return Optional.ofNullable(types.get(ParsedSchema.WHOLE));
+    }
+
     /** Names a key or value in a warning. */
     public static String placeOf(ConsumerRecord<?, ?> record, Part part) {
         return "the " + part.field() + " at offset " + record.offset() + " of " + record.topic() + "-"

@@ -22,10 +22,24 @@ public final class Input implements Drafts {
     /** Held records wait this long in all for further lines, so that a source without an end gets through. */
     private static final Duration MERGE_WAIT_MAX = Duration.ofSeconds(3);
 
+    /** How far the first line reaches. */
+    public enum Extent {
+        /** It is JSON with a bracket that is still open. */
+        UNFINISHED,
+        /** No other text has arrived. */
+        ALONE,
+        FOLLOWED
+    }
+
     /** Tells what the pieces of the input stand for. */
     public interface Form {
         /** Tells if the record that begins with this line is JSON, which may go on in further lines. */
         boolean spansLines(String firstLine);
+
+        /** Called once, with the first line. Tells if the input is a JSON array, whose elements then count as lines. */
+        default boolean isArray(String firstLine, Extent extent) {
+            return false;
+        }
 
         /** Called once, before the first record, with its first line and the text that has arrived after that line. */
         default void begin(String firstLine, String following) {}
@@ -46,6 +60,7 @@ public final class Input implements Drafts {
     private final Form form;
     private HeldDrafts held = new HeldDrafts();
     private Optional<Consumer<List<Draft>>> preview = Optional.empty();
+    private Optional<ArrayElements> array = Optional.empty();
     private long lineNumber;
     private long length;
     private long waitedNanos;
@@ -112,7 +127,7 @@ public final class Input implements Drafts {
     /** Empty at the end. Before a bad line fails, the records of a preview are passed on. */
     private Optional<Draft> next(Consumer<Draft> action) throws IOException {
         try {
-            for (Optional<String> line = lines.next(); line.isPresent(); line = lines.next()) {
+            for (Optional<String> line = nextPiece(); line.isPresent(); line = nextPiece()) {
                 length += line.get().length();
                 Optional<Draft> draft = line.get().isBlank() ? Optional.empty() : draftAt(line.get());
                 if (draft.isPresent()) {
@@ -128,18 +143,51 @@ public final class Input implements Drafts {
         }
     }
 
+    /** Returns the next line, or the next element of an array. */
+    private Optional<String> nextPiece() throws IOException {
+        if (array.isEmpty()) {
+            Optional<String> line = lines.next();
+            if (lineNumber > 0
+                    || line.isEmpty()
+                    || line.get().isBlank()
+                    || !form.isArray(line.get(), extentOf(line.get()))) {
+                return line;
+            }
+            array = Optional.of(new ArrayElements(lines, line.get(), LINE_LENGTH_MAX));
+        }
+        try {
+            return array.get().next();
+        } catch (FailedException malformed) {
+            lineNumber = array.get().lineNumber();
+            throw malformed;
+        }
+    }
+
+    private Extent extentOf(String firstLine) throws IOException {
+        try (UnfinishedJson json = new UnfinishedJson()) {
+            if (firstLine.stripLeading().startsWith("[") && json.continuesAfter(firstLine)) {
+                return Extent.UNFINISHED;
+            }
+        }
+        String following = lines.readAhead();
+        return following.isBlank() && !(following.isEmpty() && lines.isReady()) ? Extent.ALONE : Extent.FOLLOWED;
+    }
+
     /** A source that pauses, such as {@code ottla read --follow}, ends the preview. */
     private boolean isPreviewGrowing() throws IOException {
         return preview.isPresent()
                 && held.all().getFirst().draft().isCopy()
                 && held.all().size() < PREVIEW_RECORDS_MAX
                 && length < PREVIEW_LENGTH_MAX
-                && lines.isReady();
+                && (array.isPresent() || lines.isReady());
     }
 
     private boolean isMergeGrowing() throws IOException {
         if (!mergesPartitions || !held.awaitsOtherPartitions()) {
             return false;
+        }
+        if (array.isPresent()) {
+            return true;
         }
         long startNanos = System.nanoTime();
         boolean isReady = lines.isReadyWithin(MERGE_WAIT_MAX.toNanos() - waitedNanos);
@@ -169,9 +217,12 @@ public final class Input implements Drafts {
 
     private Optional<Draft> draftAt(String line) throws IOException {
         boolean isFirst = lineNumber == 0;
-        lineNumber = lines.number();
+        lineNumber = array.map(ArrayElements::lineNumber).orElse(lines.number());
         if (isFirst) {
-            form.begin(line, lines.readAhead());
+            form.begin(line, array.isPresent() ? "" : lines.readAhead());
+        }
+        if (array.isPresent()) {
+            return form.draftOf(line);
         }
         Optional<Draft> draft = form.draftOf(form.spansLines(line) ? completed(line) : line);
         if (!isFirst && !lines.hasLineEnd()) {

@@ -1,6 +1,7 @@
 package io.ottla.tools.encode;
 
 import io.ottla.broker.text.option.Arguments;
+import io.ottla.registry.format.Field;
 import io.ottla.registry.format.JsonForm;
 import io.ottla.registry.format.UnencodableException;
 import io.ottla.registry.format.Written;
@@ -16,6 +17,7 @@ import io.ottla.tools.registry.Subjects;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +53,14 @@ public final class RecordEncoder {
     /** @throws FailedException if the key or the value lacks its schema, or does not fit it */
     public ProducerRecord<byte[], byte[]> encode(Draft draft) {
         return encodeTexts(draft.with(asText(Part.KEY, draft.key(), draft), asText(Part.VALUE, draft.value(), draft)));
+    }
+
+    /** Returns the fields of the schema for a part that names none. */
+    public List<Field> fieldsOf(Part part) {
+        return choices.get(part)
+                .choose(Optional.empty())
+                .map(chosen -> chosen.encoder().schema().fields(chosen.encoder().message()))
+                .orElse(List.of());
     }
 
     /** A copy from a topic without a schema has its JSON as bytes. */

@@ -54,6 +54,14 @@ final class Decoder {
         return ofLatest.computeIfAbsent(part, unused -> decode(record, part, framed.get()));
     }
 
+    ParsedSchema schemaOf(ConsumerRecord<byte[], byte[]> record, Part part, Decoded decoded) {
+        try {
+            return registry.schemas().find(decoded.pointer(), part.subjectOf(record.topic()));
+        } catch (UndecodableException deletedMeanwhile) {
+            throw new FailedException(deletedMeanwhile.getMessage());
+        }
+    }
+
     /** True if the part seems to name a schema, and stays bytes all the same. */
     boolean hasFailedAt(ConsumerRecord<byte[], byte[]> record, Part part) {
         return isWanted

@@ -16,11 +16,12 @@ import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 
-/** Tells which records have the chosen times and offsets, meet the condition, and contain the text. */
+/** Tells which records have the chosen times, offsets and key, meet the condition, and contain the text. */
 final class Filter implements Predicate<ConsumerRecord<byte[], byte[]>> {
     private final Selection selection;
     private final Decoder decoder;
     private final Optional<Search> search;
+    private final Optional<WantedKey> key;
 
     /** Has one character for each byte of each text in UTF-8, so that binary records can be searched too. */
     private final List<String> wanted;
@@ -33,6 +34,7 @@ final class Filter implements Predicate<ConsumerRecord<byte[], byte[]>> {
     Filter(Arguments options, Selection selection, Decoder decoder) {
         this.selection = selection;
         this.decoder = decoder;
+        this.key = WantedKey.of(options, decoder);
         try {
             search = Where.parseAll(options.all(ReadOptions.WHERE)).map(Search::new);
         } catch (IllegalArgumentException wrong) {
@@ -43,8 +45,15 @@ final class Filter implements Predicate<ConsumerRecord<byte[], byte[]>> {
                 .toList();
     }
 
+    Optional<WantedKey> key() {
+        return key;
+    }
+
     boolean isSearch() {
-        return search.isPresent() || !wanted.isEmpty() || selection.times().hasEnd();
+        return key.isPresent()
+                || search.isPresent()
+                || !wanted.isEmpty()
+                || selection.times().hasEnd();
     }
 
     long searched() {
@@ -70,11 +79,19 @@ final class Filter implements Predicate<ConsumerRecord<byte[], byte[]>> {
 
     @Override
     public boolean test(ConsumerRecord<byte[], byte[]> record) {
+        return isChosen(record) && hasContent(record);
+    }
+
+    /** Judges the time, the offset and the key. */
+    boolean isChosen(ConsumerRecord<byte[], byte[]> record) {
         searched++;
-        if (!selection.times().contains(record.timestamp())
-                || !selection.offsets().contains(record.offset())) {
-            return false;
-        }
+        return selection.times().contains(record.timestamp())
+                && selection.offsets().contains(record.offset())
+                && (key.isEmpty() || key.get().isIn(record));
+    }
+
+    /** Judges the condition and the texts. */
+    boolean hasContent(ConsumerRecord<byte[], byte[]> record) {
         return (search.isEmpty() || meets(search.get(), record))
                 && (wanted.isEmpty() || wanted.stream().allMatch(text -> hasText(record, text)));
     }

@@ -13,6 +13,14 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 interface Layout {
     void write(ConsumerRecord<byte[], byte[]> record, ByteText out);
 
+    /** Looks at the records before the first is written, if it must. Returns the source of the same records. */
+    default Source survey(Source source, long countMax) {
+        return source;
+    }
+
+    /** Writes what it has held back, after the last of the present records. */
+    default void end(ByteText out) {}
+
     /** The fields that none of the written records had. A name may be misspelt. */
     default Set<String> missedFields() {
         return Set.of();

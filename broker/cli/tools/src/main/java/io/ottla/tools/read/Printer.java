@@ -78,6 +78,11 @@ final class Printer implements Scan.Observer {
         }
     }
 
+    void end(Layout layout) {
+        layout.end(pending);
+        flush();
+    }
+
     @Override
     public void polled(long passed, long total) {
         flush();

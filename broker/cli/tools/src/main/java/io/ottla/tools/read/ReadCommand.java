@@ -12,6 +12,7 @@ import java.time.ZonedDateTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.Uuid;
 
@@ -54,8 +55,15 @@ public final class ReadCommand {
         Map<String, Uuid> ids = new HashMap<>();
         long startMs = System.currentTimeMillis();
         boolean isAtEnd;
+        boolean hasKey = options.has(ReadOptions.KEY) || options.has(ReadOptions.KEY_HEX);
+        if (hasKey) {
+            // The fetch that has the key's first record is sent twice.
+            settings.putIfAbsent("max.partition.fetch.bytes", 256 << 10);
+        }
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings);
+                KafkaConsumer<byte[], byte[]> sampler = hasKey ? new KafkaConsumer<>(forSampling(settings)) : null;
                 Cluster cluster = Cluster.beside(settings)) {
+            Optional.ofNullable(sampler).ifPresent(reading::sampleBy);
             isAtEnd = reading.readToEnds(consumer, partitions -> {
                 probe.dismiss();
                 ids.putAll(cluster.ids(selection.topics()));
@@ -75,6 +83,14 @@ public final class ReadCommand {
                 reading.follow(consumer, new TopicIds(cluster.admin(), ids, printer::warn));
             }
         }
+    }
+
+    /** A broker sends at least one batch. The client fetches ahead only once a poll has taken all that it has. */
+    private static Map<String, Object> forSampling(Map<String, Object> ofReading) {
+        Map<String, Object> settings = new HashMap<>(ofReading);
+        settings.put("max.partition.fetch.bytes", 4 << 10);
+        settings.put("max.poll.records", 1);
+        return settings;
     }
 
     static Map<String, Object> forFollowing(Map<String, Object> ofReading) {

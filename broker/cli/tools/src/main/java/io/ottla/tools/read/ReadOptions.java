@@ -9,11 +9,19 @@ import io.ottla.broker.text.option.Option;
 import io.ottla.broker.text.option.Usage;
 import io.ottla.tools.command.ClientSettings;
 import io.ottla.tools.command.UnknownOptions;
+import io.ottla.tools.csv.Separator;
 import java.util.List;
 import java.util.Map;
 
 /** The options of {@code ottla read}. */
 final class ReadOptions {
+    static final Option<String> KEY = text(
+            "--key", "KEY", "Only this key, which is looked up in its own partitions. With a schema, write its JSON.");
+    static final Option<String> KEY_HEX = text("--key-hex", "HEX", "The same for a binary key.");
+    static final Option<Boolean> ALL_PARTITIONS = flag(
+            "--all-partitions", "Looks for the key in all partitions, as needed if a producer chooses them itself.");
+    static final Option<Boolean> LATEST =
+            flag("--latest", "A table of the newest value of each key, without the deleted keys.");
     static final Option<String> LAST = text("--last", "N", "The N newest records of all partitions together.");
     static final Option<String> SINCE =
             text("--since", "TIME", "From this time on: 15m, 2h, yesterday, 14:30, '2030-01-31 14:30 UTC'.");
@@ -47,17 +55,42 @@ final class ReadOptions {
             "--format",
             "TEMPLATE",
             "Such as '{time} {key}\\t{value.total}'. The fields are {topic} {partition} {offset} {timestamp} {time} {key} {value} {headers} {header.NAME}%n{key.FIELD} {value.FIELD}, also with :hex :base64 :size or :int.");
+    static final Option<Boolean> CSV =
+            flag("--csv", "A row of titles, and a row for each record, with a column for each field of the values.");
+    static final Option<List<String>> COLUMNS =
+            text("--columns", "LIST", "Only these fields, such as id,name.").commaSeparated();
+    static final Option<Boolean> EXACT = flag(
+            "--exact",
+            "Leaves all text as it is, for a database. By default, text such as =1+1 gets an apostrophe, so that it is no formula in a spreadsheet.");
+    static final Option<Boolean> BOM = flag("--bom", "Begins with a byte order mark, by which Excel recognises UTF-8.");
     static final Option<Boolean> NO_NEWLINE = flag("--no-newline", "Adds no line feed after each record.");
     static final Option<Boolean> RAW = flag("--raw", "Decodes no schemas.");
 
-    private static final List<Option<?>> SELECTION =
-            List.of(LAST, SINCE, UNTIL, PARTITION, OFFSET, WHERE, FIND, COUNT, FOLLOW, STOP_EARLY, UNCOMMITTED);
+    private static final List<Option<?>> SELECTION = List.of(
+            KEY,
+            KEY_HEX,
+            ALL_PARTITIONS,
+            LATEST,
+            LAST,
+            SINCE,
+            UNTIL,
+            PARTITION,
+            OFFSET,
+            WHERE,
+            FIND,
+            COUNT,
+            FOLLOW,
+            STOP_EARLY,
+            UNCOMMITTED);
 
-    private static final List<Option<?>> LAYOUT = List.of(KEYS, JSON, FORMAT, NO_NEWLINE, RAW);
+    private static final List<Option<?>> LAYOUT = List.of(KEYS, JSON, CSV, FORMAT, NO_NEWLINE, RAW);
+    static final List<Option<?>> OF_CSV = List.of(
+            COLUMNS, Separator.OPTION.describedAs("Another separator than the comma, such as ';' or tab."), EXACT, BOM);
 
     /** Advice for the options of kcat, rpk and Kafka's console consumer. */
     private static final Map<String, String> HABITS = Map.of(
             "-n|-c|--num|--max-messages", "write --count N for the first records, or --last N for the newest",
+            "-k", "write --key KEY",
             "-o", "write --offset N, or --last N for the newest records",
             "-p", "write --partition LIST",
             "-K", "write --keys, or --format '{key}:{value}'",
@@ -67,7 +100,7 @@ final class ReadOptions {
     private ReadOptions() {}
 
     static Arguments parse(List<String> arguments) {
-        List<Option<?>> known = ClientSettings.optionsWith(SELECTION, LAYOUT);
+        List<Option<?>> known = ClientSettings.optionsWith(SELECTION, LAYOUT, OF_CSV);
         Arguments options = KnownOptions.parse(known, arguments);
         if (!options.has(ClientSettings.HELP)) {
             UnknownOptions.refuse("ottla read", options, known, HABITS);
@@ -83,6 +116,7 @@ final class ReadOptions {
         return ClientSettings.addTo(new Usage(
                         "Prints the records of topics from their beginning to their end. It joins no group, and creates no topic.")
                 .section("Which records:", SELECTION)
-                .section("How to print them; by default, each value is one line:", LAYOUT));
+                .section("How to print them; by default, each value is one line:", LAYOUT)
+                .section("With --csv; --keys makes the key the first column:", OF_CSV));
     }
 }

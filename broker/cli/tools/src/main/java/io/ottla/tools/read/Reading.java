@@ -29,9 +29,12 @@ final class Reading {
     private final boolean follows;
     private final long countMax;
     private final boolean printsKeys;
+    private final boolean takesLatest;
+    private final boolean searchesAll;
     private final java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> lossCheck;
     private final Map<String, Integer> partitionCounts = new HashMap<>();
     private Map<TopicPartition, Range> beyondEnds = Map.of();
+    private Optional<Scan> sampler = Optional.empty();
     private long printed;
 
     Reading(Arguments options, Selection selection, Decoder decoder, Screen screen, Printer printer) {
@@ -43,20 +46,45 @@ final class Reading {
         this.countMax = options.count(ReadOptions.COUNT).orElse(Long.MAX_VALUE);
         options.refuseTogether(ReadOptions.JSON, ReadOptions.FORMAT, ReadOptions.KEYS);
         options.refuseTogether(ReadOptions.JSON, ReadOptions.NO_NEWLINE);
-        String template =
-                options.value(ReadOptions.FORMAT).orElse(options.has(ReadOptions.KEYS) ? "{key}\t{value}" : "{value}");
-        this.layout = options.has(ReadOptions.JSON)
-                ? Layout.json(decoder, partitionCounts, screen)
-                : new Template(template, !options.has(ReadOptions.NO_NEWLINE), decoder, screen, ZoneId.systemDefault());
-        this.printsKeys = options.has(ReadOptions.JSON) || template.contains("{key");
+        options.refuseTogether(ReadOptions.CSV, ReadOptions.JSON, ReadOptions.FORMAT);
+        options.refuseTogether(ReadOptions.CSV, ReadOptions.NO_NEWLINE);
+        ReadOptions.OF_CSV.forEach(option -> options.require(
+                !options.has(option) || options.has(ReadOptions.CSV), option + " goes only with --csv"));
+        this.takesLatest = options.has(ReadOptions.LATEST);
+        this.searchesAll = options.has(ReadOptions.ALL_PARTITIONS) || options.has(ReadOptions.PARTITION);
+        boolean hasKeys = options.has(ReadOptions.KEYS) || takesLatest;
+        String template = options.value(ReadOptions.FORMAT).orElse(hasKeys ? "{key}\t{value}" : "{value}");
+        this.layout = layoutOf(options, template, screen);
+        this.printsKeys = options.has(ReadOptions.JSON) || options.has(ReadOptions.CSV) || template.contains("{key");
         Losses losses = new Losses(decoder, printer);
         if (options.has(ReadOptions.JSON)) {
             lossCheck = losses::checkJson;
-        } else if (screen.isPresent() || options.has(ReadOptions.FORMAT) || options.has(ReadOptions.NO_NEWLINE)) {
+        } else if (screen.isPresent()
+                || options.has(ReadOptions.CSV)
+                || options.has(ReadOptions.FORMAT)
+                || options.has(ReadOptions.NO_NEWLINE)) {
             lossCheck = record -> {};
         } else {
-            lossCheck = options.has(ReadOptions.KEYS) ? losses::checkKeyAndValue : losses::checkValue;
+            lossCheck = hasKeys ? losses::checkKeyAndValue : losses::checkValue;
         }
+    }
+
+    private Layout layoutOf(Arguments options, String template, Screen screen) {
+        if (options.has(ReadOptions.JSON)) {
+            return Layout.json(decoder, partitionCounts, screen);
+        }
+        if (options.has(ReadOptions.CSV)) {
+            return new CsvLayout(options, decoder, screen, printer);
+        }
+        if (takesLatest && screen.isPresent() && !options.has(ReadOptions.FORMAT) && !options.has(ReadOptions.KEYS)) {
+            return new KeyTable(decoder, screen);
+        }
+        return new Template(template, !options.has(ReadOptions.NO_NEWLINE), decoder, screen, ZoneId.systemDefault());
+    }
+
+    /** @param consumer fetches little at a time, for the sample of a {@link KeyLookup} */
+    void sampleBy(Consumer<byte[], byte[]> consumer) {
+        sampler = Optional.of(new Scan(consumer, printer));
     }
 
     /**
@@ -81,22 +109,19 @@ final class Reading {
         if (countMax == 0) {
             return false;
         }
-        if (filter.isSearch()) {
-            printer.showProgress(
-                    Optional.of(() -> String.format(Locale.ROOT, "%,d records searched", filter.searched())));
-        }
         Scan scan = new Scan(consumer, printer);
         try {
-            boolean wantsMore = read(scan, bounds);
-            printer.flush();
+            boolean wantsMore = layout.survey(sourceOf(scan, bounds), countMax).read(this::print);
+            printer.end(layout);
             if (wantsMore || selection.last().isPresent()) {
                 bounds.remarkOnTransactions().ifPresent(acceptsOpenEnd ? printer::warn : printer::warnOfFlaw);
             }
             filter.flaws().forEach(printer::warnOfFlaw);
             filter.remark().ifPresent(printer::warn);
             if (printed > 0 && !layout.missedFields().isEmpty()) {
-                printer.warn("no record has these fields of --format: " + String.join(" ", layout.missedFields())
-                        + "; check their names");
+                printer.warn(
+                        "no record has these fields of " + (layout instanceof CsvLayout ? "--columns: " : "--format: ")
+                                + String.join(" ", layout.missedFields()) + "; check their names");
             }
             if (!follows || !wantsMore) {
                 failIfFlawed();
@@ -114,15 +139,43 @@ final class Reading {
         }
     }
 
-    private boolean read(Scan scan, Bounds bounds) {
-        Map<TopicPartition, Range> ranges = bounds.ranges();
-        if (selection.last().isPresent()) {
-            return new LastRecords(scan, bounds, ranges, selection.last().getAsInt()).read(filter, this::print);
+    private Source sourceOf(Scan scan, Bounds bounds) {
+        Map<TopicPartition, Range> ranges = rangesOfKey(scan, bounds.ranges());
+        if (filter.isSearch() || takesLatest || layout instanceof CsvLayout) {
+            printer.showProgress(
+                    Optional.of(() -> String.format(Locale.ROOT, "%,d records searched", filter.searched())));
         }
-        boolean mergesByTime = printsKeys && TimeOrder.isNeeded(scan, ranges, partitionCounts);
+        if (takesLatest) {
+            return new LatestRecords(
+                            scan, filter, decoder, printer, Runtime.getRuntime().maxMemory())
+                    .find(ranges);
+        }
+        if (selection.last().isPresent() && !ranges.isEmpty()) {
+            return visitor ->
+                    new LastRecords(scan, bounds, ranges, selection.last().getAsInt()).read(filter, visitor);
+        }
+        boolean mergesByTime = filter.key().isPresent()
+                ? ranges.size() > 1
+                : printsKeys && TimeOrder.isNeeded(scan, ranges, partitionCounts);
         return mergesByTime
-                ? new TimeOrder(scan, ranges, filter).read(this::print)
-                : scan.read(ranges, this::printIfChosen);
+                ? visitor -> new TimeOrder(scan, ranges, filter).read(visitor)
+                : visitor ->
+                        scan.read(ranges, record -> filter.test(record) ? visitor.visit(record) : Scan.Next.RECORD);
+    }
+
+    /** Narrows the ranges to those that have the wanted key, if there is one. */
+    private Map<TopicPartition, Range> rangesOfKey(Scan scan, Map<TopicPartition, Range> ranges) {
+        if (filter.key().isEmpty() || selection.last().orElse(1) == 0) {
+            return ranges;
+        }
+        printer.showProgress(Optional.of(() -> "searching for the key"));
+        Map<TopicPartition, Range> found = new HashMap<>();
+        for (String topic : selection.topics()) {
+            KeyLookup lookup = new KeyLookup(filter.key().get(), topic, partitionCounts.get(topic), ranges, printer);
+            found.putAll(
+                    searchesAll ? lookup.inAllPartitions(scan) : lookup.inLikelyPartitions(scan, sampler.orElse(scan)));
+        }
+        return found;
     }
 
     /** Prints new records, also those of new partitions, until the count is reached. */
@@ -132,7 +185,7 @@ final class Reading {
         long lookAtNanos = System.nanoTime() + LOOK_EVERY.toNanos();
         Scan.Visitor visitor = record -> {
             ids.checkIfDue(true);
-            return printIfChosen(record);
+            return filter.test(record) ? print(record) : Scan.Next.RECORD;
         };
         try {
             while (scan.poll(visitor)) {
@@ -163,10 +216,6 @@ final class Reading {
         selection.partitionsOf(topic, count).stream()
                 .filter(partition -> partition.partition() >= known)
                 .forEach(partition -> scan.add(Map.of(partition, new Range(0, Long.MAX_VALUE))));
-    }
-
-    private Scan.Next printIfChosen(ConsumerRecord<byte[], byte[]> record) {
-        return filter.test(record) ? print(record) : Scan.Next.RECORD;
     }
 
     private Scan.Next print(ConsumerRecord<byte[], byte[]> record) {

@@ -53,7 +53,7 @@ record Screen(Terminal terminal) {
     }
 
     /** Writes each byte that is not UTF-8 like {@code \xff}. */
-    private static String textOf(byte[] bytes) {
+    static String textOf(byte[] bytes) {
         CharsetDecoder decoder = UTF_8.newDecoder();
         ByteBuffer in = ByteBuffer.wrap(bytes);
         CharBuffer letters = CharBuffer.allocate(bytes.length);

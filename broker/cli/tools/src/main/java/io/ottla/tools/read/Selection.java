@@ -38,6 +38,12 @@ record Selection(
         if (topics.isEmpty()) {
             throw new WrongUseException("name a topic, as in 'ottla read orders --last 10'");
         }
+        options.refuseTogether(ReadOptions.LATEST, ReadOptions.LAST);
+        options.refuseTogether(ReadOptions.LATEST, ReadOptions.FOLLOW);
+        options.refuseTogether(ReadOptions.ALL_PARTITIONS, ReadOptions.PARTITION);
+        if (options.has(ReadOptions.LATEST) && topics.size() > 1) {
+            throw new WrongUseException("--latest takes one topic");
+        }
         Range offsets = options.matching(
                         ReadOptions.OFFSET,
                         "\\d{1,18}(-\\d{1,18})?",

@@ -12,6 +12,11 @@ public record Range(long from, long end) {
         return from >= end;
     }
 
+    /** Only for a range with both ends. */
+    public long size() {
+        return end - from;
+    }
+
     public boolean hasEnd() {
         return end < Long.MAX_VALUE;
     }

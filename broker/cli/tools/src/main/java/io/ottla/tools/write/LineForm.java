@@ -2,6 +2,7 @@ package io.ottla.tools.write;
 
 import io.ottla.broker.text.json.CompactJson;
 import io.ottla.broker.text.option.Arguments;
+import io.ottla.broker.text.option.Option;
 import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.FailedException;
 import io.ottla.tools.encode.Doubts;
@@ -9,8 +10,10 @@ import io.ottla.tools.encode.Draft;
 import io.ottla.tools.encode.Input;
 import io.ottla.tools.encode.RecordJson;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -22,6 +25,7 @@ final class LineForm implements Input.Form {
     private static final Pattern PRINTED_START =
             Pattern.compile("\\s*\\{\"topic\":\"[^\"]*\",\"partition\":\\d+,\"offset\":");
 
+    private static final Pattern ARRAY_OF_OBJECTS = Pattern.compile("\\s*+\\[\\s*+([{\\]]|$)");
     private static final String REMEDY_FOR_MIXED_LINES =
             "Remove all lines that are no records, or add --plain to store each line as a value";
 
@@ -36,14 +40,22 @@ final class LineForm implements Input.Form {
     private final boolean encodes;
     private final boolean readsFile;
     private final boolean keepsTimestamps;
+    private final BooleanSupplier hasSchemaOfObjects;
     private final Doubts doubts;
     private final Consumer<String> warnings;
     private final Set<String> warned = new HashSet<>();
     private Shape shape;
+    private boolean isArray;
     private boolean isGuessed;
     private boolean hasFormerLines;
 
-    LineForm(Arguments options, Doubts doubts, Consumer<String> warnings) {
+    LineForm(Arguments options, BooleanSupplier hasSchemaOfObjects, Doubts doubts, Consumer<String> warnings) {
+        this.hasSchemaOfObjects = hasSchemaOfObjects;
+        this.isArray = options.has(WriteOptions.ARRAY);
+        for (Option<?> other :
+                List.of(WriteOptions.WHOLE, WriteOptions.KEYS, WriteOptions.KEY_SEPARATOR, WriteOptions.TOMBSTONES)) {
+            options.refuseTogether(WriteOptions.ARRAY, other);
+        }
         this.warnings = warnings;
         this.doubts = doubts;
         options.refuseTogether(WriteOptions.JSON, WriteOptions.PLAIN);
@@ -67,6 +79,27 @@ final class LineForm implements Input.Form {
                     ? Shape.PLAIN
                     : Shape.UNKNOWN;
         }
+    }
+
+    /** A line that is a whole array may be one of many values, so a pipe's first line does not tell. */
+    @Override
+    public boolean isArray(String firstLine, Input.Extent extent) {
+        if (isArray
+                || shape == Shape.PLAIN
+                || !ARRAY_OF_OBJECTS.matcher(firstLine).lookingAt()) {
+            return isArray;
+        }
+        if (shape == Shape.RECORDS || isPrinted(firstLine.strip().substring(1))) {
+            isArray = true;
+        } else if (encodes) {
+            isArray = hasSchemaOfObjects.getAsBoolean();
+        } else {
+            isArray = extent == Input.Extent.UNFINISHED || (extent == Input.Extent.ALONE && readsFile);
+            if (!isArray && extent == Input.Extent.ALONE) {
+                warnings.accept("this array is one value; with --array, each of its elements is a record");
+            }
+        }
+        return isArray;
     }
 
     @Override
@@ -102,13 +135,9 @@ final class LineForm implements Input.Form {
         if (RecordJson.isTakenAsRecord(line) || isPrinted(line)) {
             return Shape.RECORDS;
         }
-        if (!encodes && Set.of("{", "[").contains(line.strip())) {
+        if (!encodes && line.strip().equals("{")) {
             throw new FailedException("this JSON has several lines. Add --json if it has records, --whole if it is one"
                     + " value, or --plain to store each line; jq -c makes one line of each value");
-        }
-        if (line.startsWith("[") && isPrinted(line.substring(1))) {
-            throw new FailedException("it is a list of records. Pass it through jq -c '.[]', or add --plain to store"
-                    + " each line as a value");
         }
         Optional<RecordJson> object = RecordJson.of(line);
         Set<String> names = object.map(record -> record.members().keySet()).orElse(Set.of());
@@ -117,7 +146,10 @@ final class LineForm implements Input.Form {
                 .isPresent();
         if (isRecord && (names.contains("key") || names.contains("headers"))) {
             throw new FailedException("it looks like a record. Add --json to take the key, the value and the headers"
-                    + " from each line, or --plain to store each line as a value");
+                    + (isArray
+                            ? " from each element, or --array --plain to store each element"
+                            : " from each line, or --plain to store each line")
+                    + " as a value");
         }
         return Shape.PLAIN;
     }

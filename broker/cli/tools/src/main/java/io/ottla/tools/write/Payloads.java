@@ -5,6 +5,7 @@ import io.ottla.broker.text.json.JsonSource;
 import io.ottla.broker.text.option.Arguments;
 import io.ottla.broker.text.option.Option;
 import io.ottla.broker.text.option.WrongUseException;
+import io.ottla.registry.format.Field;
 import io.ottla.registry.payload.Framed;
 import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.FailedException;
@@ -63,6 +64,11 @@ final class Payloads {
 
     void lookInto(TopicKeys existing) {
         subjects.lookInto(existing);
+    }
+
+    /** Returns the fields of the schema by which {@code --encode} writes this part; none if there is no such schema. */
+    List<Field> fieldsOf(Part part) {
+        return options.has(AddedOptions.ENCODE) ? encoder().fieldsOf(part) : List.of();
     }
 
     /** The result has no partition and no timestamp. */

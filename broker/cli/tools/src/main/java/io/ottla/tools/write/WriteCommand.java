@@ -16,6 +16,8 @@ import io.ottla.tools.registry.LazyRegistry;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -84,6 +86,7 @@ public final class WriteCommand {
                     rehearse(topic, existing, writing, writing.drafts(in));
                     return;
                 }
+                checkFile(options, writing);
                 long startNanos = System.nanoTime();
                 try (Producer<byte[], byte[]> producer = new KafkaProducer<>(ofProducer(settings, existing))) {
                     checkTimestamps(send(producer, topic, existing, writing, writing.drafts(in)));
@@ -93,6 +96,24 @@ public final class WriteCommand {
                 }
             }
         }
+    }
+
+    /** A file of CSV is read twice, so that a bad row leaves the topic as it is. A pipe can be read only once. */
+    private static void checkFile(Arguments options, Writing writing) throws IOException {
+        if (writing.isCsv()
+                && options.operands().size() > 1
+                && isPlainFile(options.operands().getLast())) {
+            try (InputStream in = new FileInputStream(options.operands().getLast())) {
+                writing.checkCsv(in);
+            } catch (FailedException refused) {
+                throw new FailedException(refused.getMessage() + " (records written: 0)");
+            }
+        }
+    }
+
+    /** On macOS, each stream of /dev/stdin has the same position. */
+    private static boolean isPlainFile(String name) {
+        return !name.equals("-") && !name.startsWith("/dev/") && Files.isRegularFile(Path.of(name));
     }
 
     private static void rehearse(String topic, int existing, Writing writing, Drafts drafts) {

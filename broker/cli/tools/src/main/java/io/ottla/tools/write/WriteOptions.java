@@ -10,6 +10,7 @@ import io.ottla.broker.text.option.Usage;
 import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.ClientSettings;
 import io.ottla.tools.command.UnknownOptions;
+import io.ottla.tools.csv.CsvOptions;
 import java.util.List;
 import java.util.Map;
 
@@ -19,6 +20,11 @@ final class WriteOptions {
     static final Option<String> KEY_SEPARATOR = text("--key-separator", "TEXT", "The same, with another separator.");
     static final Option<Boolean> JSON =
             flag("--json", "Each line is a record, such as {\"key\":\"a\",\"value\":{\"id\":17}}.");
+    static final Option<Boolean> ARRAY = flag(
+            "--array", "The input is a JSON array, and each element counts as a line. A file needs no such option.");
+    static final Option<Boolean> CSV = flag(
+            "--csv",
+            "The first row has titles, and each other row becomes a JSON object. A file NAME.csv needs no such option.");
     static final Option<Boolean> PLAIN =
             flag("--plain", "Each line is a value, even if it looks like a record or the topic has a schema.");
     static final Option<Boolean> TOMBSTONES =
@@ -39,7 +45,8 @@ final class WriteOptions {
     static final Option<Boolean> NEW_TIMESTAMPS = flag("--new-timestamps", "Copied records get the present time.");
     static final Option<String> COMPRESSION = text("--compression", "CODEC", "gzip, snappy, lz4, zstd or none.");
 
-    private static final List<Option<?>> INPUT = List.of(KEYS, KEY_SEPARATOR, JSON, PLAIN, TOMBSTONES, WHOLE);
+    private static final List<Option<?>> INPUT =
+            List.of(KEYS, KEY_SEPARATOR, JSON, ARRAY, CSV, PLAIN, TOMBSTONES, WHOLE);
 
     private static final List<Option<?>> RECORDS = List.of(
             KEY,
@@ -72,12 +79,26 @@ final class WriteOptions {
     private WriteOptions() {}
 
     static Arguments parse(List<String> arguments) {
-        List<Option<?>> known = ClientSettings.optionsWith(INPUT, RECORDS, SCHEMAS);
+        List<Option<?>> known = ClientSettings.optionsWith(INPUT, CsvOptions.ALL, RECORDS, SCHEMAS);
         Arguments options = KnownOptions.parse(known, arguments);
         if (!options.has(ClientSettings.HELP)) {
             UnknownOptions.refuse("ottla write", options, known, HABITS);
         }
         return options;
+    }
+
+    /** Tells if the input is CSV: by {@code --csv}, or by the file's name if no option names another form. */
+    static boolean isCsv(Arguments options) {
+        List<Option<?>> otherForms = List.of(KEY_SEPARATOR, JSON, ARRAY, TOMBSTONES, WHOLE);
+        otherForms.forEach(form -> options.refuseTogether(CSV, form));
+        options.refuseTogether(KEY, KEYS, CsvOptions.KEY_COLUMNS);
+        boolean isCsv = options.has(CSV)
+                || (INPUT.stream().noneMatch(options::has)
+                        && options.operands().size() > 1
+                        && options.operands().getLast().matches("(?is).*\\.[ct]sv"));
+        CsvOptions.ALL.forEach(
+                option -> options.require(isCsv || !options.has(option), option + " goes only with --csv"));
+        return isCsv;
     }
 
     static String help() {
@@ -89,6 +110,7 @@ final class WriteOptions {
                         "Stores each line of a file or of the standard input as a record, and tells how many were written.",
                         "It recognises the lines of 'ottla read --json', and copies them with their keys, headers and timestamps.")
                 .section("The input; by default, each line is a value. Empty and blank lines are skipped:", INPUT)
+                .section("CSV; with --csv --keys, the first column is the key:", CsvOptions.ALL)
                 .section("The records:", RECORDS)
                 .section("Schemas:", SCHEMAS));
     }

@@ -4,14 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.text.option.Arguments;
 import io.ottla.broker.text.option.WrongUseException;
+import io.ottla.registry.format.ParsedSchema;
 import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.FailedException;
+import io.ottla.tools.csv.CsvInput;
 import io.ottla.tools.decode.ByteText;
 import io.ottla.tools.encode.Doubts;
 import io.ottla.tools.encode.Draft;
 import io.ottla.tools.encode.Drafts;
 import io.ottla.tools.encode.Input;
 import io.ottla.tools.registry.LazyRegistry;
+import io.ottla.tools.registry.Part;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -35,6 +38,7 @@ final class Writing {
     private final Consumer<String> warnings;
     private final Doubts doubts;
     private final LineForm form;
+    private final boolean isCsv;
     private final Placement placement;
     private final Payloads payloads;
     private final List<Header> addedHeaders;
@@ -47,7 +51,8 @@ final class Writing {
         this.options = options;
         this.warnings = warnings;
         this.doubts = new Doubts(options, warnings);
-        this.form = new LineForm(options, doubts, warnings);
+        this.form = new LineForm(options, this::hasSchemaOfObjects, doubts, warnings);
+        this.isCsv = WriteOptions.isCsv(options);
         this.placement = new Placement(options, doubts, warnings);
         this.addedHeaders =
                 options.all(WriteOptions.HEADER).stream().map(Writing::headerOf).toList();
@@ -89,7 +94,28 @@ final class Writing {
         }
     }
 
+    private boolean hasSchemaOfObjects() {
+        return payloads.fieldsOf(Part.VALUE).stream()
+                .anyMatch(field -> !field.name().equals(ParsedSchema.WHOLE));
+    }
+
+    boolean isCsv() {
+        return isCsv;
+    }
+
+    /** Refuses CSV that has a malformed row, or one that does not fit the schema. */
+    void checkCsv(InputStream in) {
+        csvOf(in, _ -> {}).forEach(payloads::recordOf);
+    }
+
+    private Drafts csvOf(InputStream in, Consumer<String> notes) {
+        return new CsvInput(in, options, payloads::fieldsOf, options.has(WriteOptions.KEYS), doubts, notes);
+    }
+
     Drafts drafts(InputStream in) {
+        if (isCsv) {
+            return csvOf(in, warnings);
+        }
         return options.has(WriteOptions.WHOLE)
                 ? new WholeInput(in, options.has(AddedOptions.ENCODE))
                 : new Input(in, form).withPreview(placement::preview).withMergedPartitions();

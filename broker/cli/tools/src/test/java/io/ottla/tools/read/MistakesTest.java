@@ -27,7 +27,7 @@ class MistakesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            t --lats 3                    | (did you mean --last?)
+            t --lasr 3                    | (did you mean --last?)
             t --bootstrap a:1             | (did you mean --bootstrap-server?)
             t -count 3                    | (did you mean --count?)
             t --colour                    | no option --colour; see

@@ -216,10 +216,16 @@ class RoundTripTest {
     }
 
     @Test
-    void aListOfRecordsInOneLineIsRefused() {
+    void aListOfRecordsInOneLineIsCopied() {
         String list = "[{\"topic\":\"t\",\"partition\":0,\"offset\":1,\"value\":\"v\"}]";
+        FakeLogs copy = new FakeLogs(1);
 
-        assertThatThrownBy(() -> Written.into(new FakeLogs(1), registry, list)).hasMessageContaining("jq -c '.[]'");
+        Written.into(copy, registry, list);
+
+        assertThat(copy.records())
+                .singleElement()
+                .extracting(record -> Written.textOf(record.value()))
+                .isEqualTo("v");
     }
 
     /** kcat prints binary data as it is, and jq replaces each byte that is not UTF-8. */

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
+import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.input.BOMInputStream;
 
 /**
@@ -98,11 +99,16 @@ public final class FileText {
 
     /** Returns the decoder for an input that begins with these bytes. Pass each decoded line to {@link #checkLine}. */
     public static CharsetDecoder decoderFor(byte[] start) throws IOException {
+        return decoderFor(start, StandardCharsets.UTF_8);
+    }
+
+    /** @param unmarked the encoding of an input without a byte order mark */
+    public static CharsetDecoder decoderFor(byte[] start, Charset unmarked) throws IOException {
         try (BOMInputStream marked = BOMInputStream.builder()
                 .setByteArray(start)
-                .setByteOrderMarks(UTF_16LE, UTF_16BE, UTF_32LE, UTF_32BE)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, UTF_16LE, UTF_16BE, UTF_32LE, UTF_32BE)
                 .get()) {
-            Charset charset = marked.hasBOM() ? Charset.forName(marked.getBOMCharsetName()) : StandardCharsets.UTF_8;
+            Charset charset = marked.hasBOM() ? Charset.forName(marked.getBOMCharsetName()) : unmarked;
             return charset.newDecoder()
                     .onMalformedInput(CodingErrorAction.REPLACE)
                     .replaceWith(String.valueOf(MALFORMED));

@@ -63,7 +63,7 @@ public final class KnownOptions {
         if (earlier.containsKey(option.toString())) {
             typed.addAll(earlier.get(option.toString()).typed());
         }
-        typed.add(value);
+        typed.addAll(option.is(Trait.COMMA_SEPARATED) ? List.of(value.split(",", -1)) : List.of(value));
         return new Given(typed, option.is(Trait.REPEATED) ? typed : value);
     }
 }

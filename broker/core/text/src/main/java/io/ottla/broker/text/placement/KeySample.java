@@ -1,5 +1,6 @@
 package io.ottla.broker.text.placement;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,6 +24,17 @@ public final class KeySample {
 
     /** The highest number of partitions that {@link #partitionerOfAnyCount} tries. */
     private static final int TRIED_COUNT_MAX = 256;
+
+    // The bounds of the search for spreads.
+    private static final int SPREADS_MAX = 8;
+    private static final int JUDGED_KEYS_MAX = 2_000;
+
+    /** The way in which keys were placed for a time: by a partitioner, in a topic of this many partitions. */
+    public record Spread(Partitioner partitioner, int partitionCount) {
+        public int partitionOf(byte[] key) {
+            return partitioner.partitionOf(key, partitionCount);
+        }
+    }
 
     private record Placed(Map<Partitioner, Integer> hashes, int partition) {}
 
@@ -136,10 +148,57 @@ public final class KeySample {
         for (int count = 2; count <= TRIED_COUNT_MAX; count++) {
             for (Partitioner partitioner : Partitioner.values()) {
                 double surprise =
-                        surpriseOf(placed.size() - fitOf(partitioner, count).strays(), count);
+                        surpriseOf(placed.size() - fitOf(partitioner, count).strays(), placed.size(), count);
                 if (surprise > highest) {
                     highest = surprise;
                     best = Optional.of(partitioner);
+                }
+            }
+        }
+        return best;
+    }
+
+    /**
+     * Returns proven spreads that together explain all keys, as for a topic that has grown, or that has two kinds of
+     * producers. There are none if a key stays unexplained.
+     */
+    public List<Spread> spreads(int partitionCount) {
+        List<Spread> spreads = new ArrayList<>();
+        List<Placed> rest = new ArrayList<>(placed);
+        while (spreads.size() < SPREADS_MAX) {
+            Optional<Spread> best = bestSpread(rest.subList(0, Math.min(rest.size(), JUDGED_KEYS_MAX)), partitionCount);
+            if (best.isEmpty()) {
+                break;
+            }
+            spreads.add(best.get());
+            rest.removeIf(
+                    key -> isInPlace(key, best.get().partitioner(), best.get().partitionCount()));
+        }
+        if (spreads.isEmpty() || rest.stream().anyMatch(key -> key.partition() > 0)) {
+            return List.of();
+        }
+        if (!rest.isEmpty()) {
+            // The keys of a time with one partition show no hash.
+            spreads.add(new Spread(spreads.getFirst().partitioner(), 1));
+        }
+        return List.copyOf(spreads);
+    }
+
+    private static Optional<Spread> bestSpread(List<Placed> keys, int countMax) {
+        Optional<Spread> best = Optional.empty();
+        double highest = -Math.log(CHANCE_MAX / ((double) countMax * Partitioner.values().length));
+        for (int count = countMax; count >= 2; count--) {
+            for (Partitioner partitioner : Partitioner.values()) {
+                int possible = 0;
+                int fitting = 0;
+                for (Placed key : keys) {
+                    possible += key.partition() < count ? 1 : 0;
+                    fitting += isInPlace(key, partitioner, count) ? 1 : 0;
+                }
+                double surprise = surpriseOf(fitting, possible, count);
+                if (surprise > highest) {
+                    highest = surprise;
+                    best = Optional.of(new Spread(partitioner, count));
                 }
             }
         }
@@ -154,7 +213,7 @@ public final class KeySample {
         int fitting = (int) placed.stream()
                 .filter(key -> isInPlace(key, partitioner, partitionCount))
                 .count();
-        boolean isProven = surpriseOf(fitting, partitionCount) > -Math.log(CHANCE_MAX);
+        boolean isProven = surpriseOf(fitting, placed.size(), partitionCount) > -Math.log(CHANCE_MAX);
         return new Fit(partitioner, placed.size(), placed.size() - fitting, isProven);
     }
 
@@ -163,13 +222,13 @@ public final class KeySample {
     }
 
     /** By Chernoff's bound, the chance of such a fit is at most e to the power of minus the result. */
-    private double surpriseOf(int fitting, int partitionCount) {
-        int strays = placed.size() - fitting;
-        double expected = (double) placed.size() / partitionCount;
+    private static double surpriseOf(int fitting, int keys, int partitionCount) {
+        int strays = keys - fitting;
+        double expected = (double) keys / partitionCount;
         if (fitting <= expected) {
             return 0;
         }
         return fitting * Math.log(fitting / expected)
-                + (strays == 0 ? 0 : strays * Math.log(strays / (placed.size() - expected)));
+                + (strays == 0 ? 0 : strays * Math.log(strays / (keys - expected)));
     }
 }

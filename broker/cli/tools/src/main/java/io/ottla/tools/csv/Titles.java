@@ -1,0 +1,75 @@
+package io.ottla.tools.csv;
+
+import io.ottla.broker.text.FileText;
+import io.ottla.broker.text.Words;
+import io.ottla.tools.command.FailedException;
+import io.ottla.tools.encode.Doubts;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** The names of the columns. A column without a title must be empty, as after a separator at the end of each row. */
+record Titles(List<String> names) {
+    private static final Pattern DATA = Pattern.compile("[+-]?\\d[\\d.,:/ -]*");
+
+    /** @param cells those of the first row */
+    static Titles in(List<String> cells, Doubts doubts) {
+        Titles titles = of(cells.stream()
+                .map(cell -> cell == null ? "" : FileText.plain(cell).strip())
+                .toList());
+        titles.names.stream()
+                .filter(DATA.asMatchPredicate())
+                .findFirst()
+                .ifPresent(title -> doubts.raise("the title '" + title + "' looks like data. If the file has no titles,"
+                        + " name them by --columns"));
+        return titles;
+    }
+
+    static Titles of(List<String> names) {
+        Set<String> seen = new HashSet<>();
+        for (String name : names) {
+            if (!name.isEmpty() && !seen.add(name)) {
+                throw new FailedException("two columns have the title '" + name + "'; rename one, or name all by"
+                        + " --columns and add --skip-lines 1");
+            }
+        }
+        return new Titles(names);
+    }
+
+    int indexOf(String name) {
+        if (!names.contains(name)) {
+            throw new FailedException("there is no column '" + name + "', but " + String.join(", ", names));
+        }
+        return names.indexOf(name);
+    }
+
+    /** @param isFirst true for the first row with data, which may show that the titles are none */
+    void check(List<String> row, boolean isFirst) {
+        String advice = isFirst ? ". If there are lines above the titles, add --skip-lines N" : "";
+        for (int column = 0; column < row.size(); column++) {
+            if (row.get(column) != null
+                    && column < names.size()
+                    && names.get(column).isEmpty()) {
+                throw new FailedException("column " + (column + 1) + " has data, but no title" + advice);
+            }
+        }
+        if (row.size() != names.size()) {
+            throw new FailedException(
+                    "the row has " + Words.some(row.size(), "cell") + ", but the titles have " + names.size()
+                            + (row.size() > names.size() ? "; a cell with a separator needs quotes" : "") + advice);
+        }
+    }
+
+    /** True for the titles of a second file, as after {@code cat}. */
+    boolean areRepeatedBy(List<String> row) {
+        return names.size() > 1
+                && row.size() == names.size()
+                && IntStream.range(0, row.size())
+                        .allMatch(column -> FileText.plain(Objects.requireNonNullElse(row.get(column), ""))
+                                .strip()
+                                .equals(names.get(column)));
+    }
+}
