@@ -35,6 +35,8 @@ nav:
   - Write applications:
       - Producers and consumers: applications.md
       - Read and write records: records.md
+      - CSV and JSON arrays: csv.md
+      - Postgres to a topic and back: postgres.md
       - Testing: testing.md
       - Test control: test-control.md
       - Groups: groups.md

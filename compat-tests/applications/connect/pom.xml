@@ -13,6 +13,8 @@
     <!-- The connectors for files and MirrorMaker were not published for Kafka 4.4. -->
     <kafka.version>${kafka.former.version}</kafka.version>
     <application.version>${kafka.version}</application.version>
+    <!-- The latest release with both connectors. -->
+    <debezium.version>3.6.0.Final</debezium.version>
   </properties>
 
   <dependencies>
@@ -36,4 +38,42 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- Fills the plugin.path of a worker, as users do. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>unpack-debezium</id>
+            <phase>package</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/debezium</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.debezium</groupId>
+                  <artifactId>debezium-connector-postgres</artifactId>
+                  <version>${debezium.version}</version>
+                  <classifier>plugin</classifier>
+                  <type>tar.gz</type>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.debezium</groupId>
+                  <artifactId>debezium-connector-jdbc</artifactId>
+                  <version>${debezium.version}</version>
+                  <classifier>plugin</classifier>
+                  <type>tar.gz</type>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

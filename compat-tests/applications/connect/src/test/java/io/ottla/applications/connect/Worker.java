@@ -39,6 +39,11 @@ final class Worker implements AutoCloseable {
      * topics.
      */
     static Worker of(Target target, String name, Path folder) throws IOException {
+        return of(target, name, folder, Map.of());
+    }
+
+    /** @param further settings of the worker, which replace the usual ones */
+    static Worker of(Target target, String name, Path folder, Map<String, String> further) throws IOException {
         String url = "http://127.0.0.1:" + FreePorts.pick();
         Properties settings = new Properties();
         settings.put("bootstrap.servers", target.bootstrap());
@@ -57,6 +62,7 @@ final class Worker implements AutoCloseable {
         }
         settings.put("offset.storage.partitions", "2");
         settings.put("status.storage.partitions", "2");
+        settings.putAll(further);
         Path file = folder.resolve(name + ".properties");
         try (var out = Files.newBufferedWriter(file)) {
             settings.store(out, null);
@@ -73,6 +79,10 @@ final class Worker implements AutoCloseable {
     void start() throws IOException {
         program.start();
         await("the worker to serve", () -> get("/connectors").statusCode() == 200);
+    }
+
+    String url() {
+        return url;
     }
 
     void stop() throws InterruptedException {
