@@ -8,18 +8,22 @@ import io.ottla.tools.registry.Part;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Turns a row into a record whose value is a JSON object. Each column has the type of its field in the schema. */
 final class RowJson {
     /** A field of the key or of the value, with its column. */
-    private record Column(int index, String title, Field field) {}
+    private record Column(int index, Field field) {}
 
     private final CellJson cells;
-    private final List<Column> ofValue = new ArrayList<>();
-    private final List<Column> ofKey = new ArrayList<>();
+    private final List<Column> ofValue;
+    private final List<Column> ofKey;
 
     /** True if the key is the text of one cell, which is also how {@code ottla read} prints a key with fields. */
     private final boolean hasPlainKey;
@@ -35,42 +39,51 @@ final class RowJson {
             boolean beginsWithKey,
             CellJson cells) {
         this.cells = cells;
-        List<String> withJson = options.names(CsvOptions.JSON_COLUMNS);
-        withJson.forEach(titles::indexOf);
-        Map<String, Field> valueFields = byName(schemas.apply(Part.VALUE));
-        for (int index = beginsWithKey ? 1 : 0; index < titles.names().size(); index++) {
-            String title = titles.names().get(index);
-            if (!title.isEmpty()) {
-                ofValue.add(columnOf(index, title, valueFields, withJson.contains(title)));
-            }
-        }
-        List<String> keyTitles = beginsWithKey ? titles.names().subList(0, 1) : options.names(CsvOptions.KEY_COLUMNS);
-        List<Field> keySchema = keyTitles.isEmpty() ? List.of() : schemas.apply(Part.KEY);
-        Map<String, Field> keyFields = byName(keySchema);
-        keyTitles.forEach(
-                title -> ofKey.add(columnOf(titles.indexOf(title), title, keyFields, withJson.contains(title))));
-        hasPlainKey = keyTitles.size() == 1
+        List<Integer> withJson = options.names(CsvOptions.JSON_COLUMNS).stream()
+                .map(titles::indexOf)
+                .toList();
+        List<Integer> valueIndexes = IntStream.range(
+                        beginsWithKey ? 1 : 0, titles.names().size())
+                .filter(index -> !titles.names().get(index).isEmpty())
+                .boxed()
+                .toList();
+        List<Integer> keyIndexes = beginsWithKey
+                ? List.of(0)
+                : options.names(CsvOptions.KEY_COLUMNS).stream()
+                        .map(titles::indexOf)
+                        .toList();
+        List<Field> keySchema = keyIndexes.isEmpty() ? List.of() : schemas.apply(Part.KEY);
+        ofValue = columnsOf(valueIndexes, titles, schemas.apply(Part.VALUE), withJson);
+        ofKey = columnsOf(keyIndexes, titles, keySchema, withJson);
+        hasPlainKey = ofKey.size() == 1
                 && (keySchema.isEmpty()
                         || (beginsWithKey
-                                && !keyFields.containsKey(ParsedSchema.WHOLE)
-                                && !keyFields.containsKey(keyTitles.getFirst())));
+                                && keySchema.stream()
+                                        .noneMatch(field -> field.name()
+                                                .equals(ofKey.getFirst().field().name()))));
     }
 
-    private static Map<String, Field> byName(List<Field> fields) {
-        Map<String, Field> named = new HashMap<>();
-        fields.forEach(field -> named.put(field.alias(), field));
-        fields.forEach(field -> named.put(field.name(), field));
-        return named;
-    }
-
-    private static Column columnOf(int index, String title, Map<String, Field> fields, boolean hasJson) {
-        Field field = fields.getOrDefault(title, fields.get(ParsedSchema.WHOLE));
-        Field.Absence absence = field == null ? Field.Absence.NULL : field.absence();
-        Field.Type type = field == null ? Field.Type.TEXT : field.type();
-        return new Column(
-                index,
-                title,
-                new Field(field == null ? title : field.name(), hasJson ? Field.Type.JSON : type, absence));
+    /** A column without a field is text. The schema decides if it takes such a column. */
+    private static List<Column> columnsOf(
+            List<Integer> indexes, Titles titles, List<Field> schema, List<Integer> withJson) {
+        Map<String, Field> fields = new HashMap<>();
+        schema.forEach(field -> fields.put(field.name().toLowerCase(Locale.ROOT), field));
+        schema.forEach(field -> fields.put(field.alias(), field));
+        schema.forEach(field -> fields.put(field.name(), field));
+        List<Column> columns = new ArrayList<>();
+        for (int index : indexes) {
+            String title = titles.names().get(index);
+            Field field = Stream.of(
+                            title, title.toLowerCase(Locale.ROOT), indexes.size() == 1 ? ParsedSchema.WHOLE : title)
+                    .map(fields::get)
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElse(new Field(title, Field.Type.TEXT, Field.Absence.NULL));
+            columns.add(new Column(
+                    index,
+                    withJson.contains(index) ? new Field(field.name(), Field.Type.JSON, field.absence()) : field));
+        }
+        return columns;
     }
 
     Draft draftOf(List<String> row) {
@@ -94,7 +107,7 @@ final class RowJson {
         StringJoiner object = new StringJoiner(",", "{", "}");
         for (Column column : columns) {
             cells.of(row.get(column.index()), column.field())
-                    .ifPresent(json -> object.add(CellJson.quoted(column.title()) + ":" + json));
+                    .ifPresent(json -> object.add(CellJson.quoted(column.field().name()) + ":" + json));
         }
         return object.toString();
     }

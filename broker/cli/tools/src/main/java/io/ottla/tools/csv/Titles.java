@@ -39,11 +39,15 @@ record Titles(List<String> names) {
         return new Titles(names);
     }
 
+    /** The case counts only where it tells two columns apart. */
     int indexOf(String name) {
-        if (!names.contains(name)) {
-            throw new FailedException("there is no column '" + name + "', but " + String.join(", ", names));
-        }
-        return names.indexOf(name);
+        return names.contains(name)
+                ? names.indexOf(name)
+                : IntStream.range(0, names.size())
+                        .filter(index -> names.get(index).equalsIgnoreCase(name))
+                        .findFirst()
+                        .orElseThrow(() -> new FailedException(
+                                "there is no column '" + name + "', but " + String.join(", ", names)));
     }
 
     /** @param isFirst true for the first row with data, which may show that the titles are none */

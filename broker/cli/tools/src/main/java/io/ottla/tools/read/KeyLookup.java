@@ -5,7 +5,7 @@ import io.ottla.broker.text.placement.Partitioner;
 import io.ottla.tools.registry.Part;
 import io.ottla.tools.scan.Range;
 import io.ottla.tools.scan.Scan;
-import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,7 +49,7 @@ final class KeyLookup {
     private final Map<TopicPartition, Range> logs;
     private final Printer printer;
     private final KeySample sample = new KeySample();
-    private final Set<ByteBuffer> spellings = new HashSet<>();
+    private final Set<byte[]> spellings = new TreeSet<>(Arrays::compare);
     private final Set<Integer> homes = new TreeSet<>();
     private final Map<TopicPartition, Range> found = new HashMap<>();
     private boolean hasSchemaInHeaders;
@@ -136,7 +136,7 @@ final class KeyLookup {
     private void note(ConsumerRecord<byte[], byte[]> record) {
         if (record.key() != null) {
             sample.add(record.key(), record.partition());
-            key.bytesBeside(record).map(ByteBuffer::wrap).ifPresent(spellings::add);
+            key.bytesBeside(record).ifPresent(spellings::add);
             hasSchemaInHeaders |= record.headers().lastHeader(Part.KEY.header()) != null;
             if (key.isIn(record)) {
                 homes.add(record.partition());
@@ -146,13 +146,13 @@ final class KeyLookup {
 
     private Map<TopicPartition, Range> likelyRanges(List<KeySample.Spread> spreads) {
         Set<Integer> ofOtherHashes = new HashSet<>();
-        for (ByteBuffer spelling : spellings) {
+        for (byte[] spelling : spellings) {
             for (KeySample.Spread spread : spreads) {
-                homes.add(spread.partitionOf(spelling.array()));
-                homes.add(spread.partitioner().partitionOf(spelling.array(), partitionCount));
+                homes.add(spread.partitionOf(spelling));
+                homes.add(spread.partitioner().partitionOf(spelling, partitionCount));
             }
             for (Partitioner other : Partitioner.values()) {
-                ofOtherHashes.add(other.partitionOf(spelling.array(), partitionCount));
+                ofOtherHashes.add(other.partitionOf(spelling, partitionCount));
             }
         }
         Map<TopicPartition, Range> ranges = new HashMap<>();

@@ -39,6 +39,7 @@ final class LineForm implements Input.Form {
     private final boolean hasTombstones;
     private final boolean encodes;
     private final boolean readsFile;
+    private final boolean readsJsonFile;
     private final boolean keepsTimestamps;
     private final BooleanSupplier hasSchemaOfObjects;
     private final Doubts doubts;
@@ -72,6 +73,7 @@ final class LineForm implements Input.Form {
         keepsTimestamps = !options.has(WriteOptions.NEW_TIMESTAMPS);
         readsFile =
                 options.operands().size() > 1 && !options.operands().getLast().equals("-");
+        readsJsonFile = readsFile && options.operands().getLast().matches("(?is).*\\.json");
         if (options.has(WriteOptions.JSON)) {
             shape = Shape.RECORDS;
         } else {
@@ -138,6 +140,10 @@ final class LineForm implements Input.Form {
         if (!encodes && line.strip().equals("{")) {
             throw new FailedException("this JSON has several lines. Add --json if it has records, --whole if it is one"
                     + " value, or --plain to store each line; jq -c makes one line of each value");
+        }
+        if (readsJsonFile && line.stripLeading().matches("(?s)(```|//|/\\*|#).*")) {
+            throw new FailedException(
+                    "it is a comment or a mark, and no JSON. Remove it, or add --plain to store each line");
         }
         Optional<RecordJson> object = RecordJson.of(line);
         Set<String> names = object.map(record -> record.members().keySet()).orElse(Set.of());

@@ -55,6 +55,7 @@ class CsvInputTest {
             a/1///                   # --csv --exact                # {'a':'1'} {'a':null} {'a':null}
             a,b/1,2/,3/              # --csv --key-columns a        # 1={'a':'1','b':'2'} {'a':null,'b':'3'}
             a,b/1,2/                 # --csv --key-columns b,a      # {'b':'2','a':'1'}={'a':'1','b':'2'}
+            A,B/1,2/                 # --csv --key-columns a --json-columns b # 1={'A':'1','B':2}
             key,b/1,2/               # --csv --keys                 # 1={'b':'2'}
             a;b/1.234,50;TRUE/+07;[1 ]/ # --csv --json-columns a,b  # {'a':1234.50,'b':true} {'a':7,'b':[1]}
             a;b/1.234;-,5/           # --csv --json-columns a,b --decimal-mark , # {'a':1234,'b':-0.5}
@@ -137,7 +138,9 @@ class CsvInputTest {
     }
 
     @Test
-    void aTruncatedArrayIsRefused() {
+    void aMalformedArrayIsRefused() {
+        assertThatThrownBy(() -> write("```json/[/]", "a.json"))
+                .hasMessageContaining("line 1: it is a comment or a mark");
         assertThatThrownBy(() -> write("[/{'a':1},/{'a'", ""))
                 .hasMessageContaining("line 3: the array is no valid JSON after 1 element");
         assertThatThrownBy(() -> write("[1]/2", "--array")).hasMessageContaining("line 2: it has JSON outside");
