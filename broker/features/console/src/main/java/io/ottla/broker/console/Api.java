@@ -28,6 +28,7 @@ import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
+import io.ottla.broker.peer.client.SpareConnections;
 import io.ottla.broker.peer.client.TeamReport;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.status.hot.HotFinder;
@@ -115,6 +116,7 @@ final class Api {
     private final Watch watch;
     private final StartPage startPage;
     private final SharedAnswers shared;
+    private final SpareConnections connectionsOfSends;
 
     /**
      * Keeps the page about the cluster. It is kept for longer than others, because rendering it asks the controller.
@@ -140,6 +142,7 @@ final class Api {
         this.metrics = own.metrics();
         this.history = own.history();
         this.writes = writes;
+        this.connectionsOfSends = new SpareConnections(threads);
         this.clockMs = clockMs;
         this.copies = copies;
         this.copy = copies.newCopy(this::forgetSurvey);
@@ -478,12 +481,12 @@ final class Api {
     private byte[] change(Route route, Query query, Body body, Caller caller, Optional<SchemaCheck> schemas)
             throws IOException, Refusal, InterruptedException {
         if (route.kind().equals("topics/NAME/messages")) {
-            return asClient(client -> {
-                        MessageSender sender = new MessageSender(client, query, schemas);
-                        return actions(client)
-                                .send(route, caller, () -> sender.send(route.name(), body, clockMs.getAsLong()));
-                    })
-                    .toBytes();
+            try (ClusterClient client = new ClusterClient(home, connectionsOfSends)) {
+                MessageSender sender = new MessageSender(client, query, schemas);
+                return actions(client)
+                        .send(route, caller, () -> sender.send(route.name(), body, clockMs.getAsLong()))
+                        .toBytes();
+            }
         }
         if (route.kind().equals("topics/NAME/replay")) {
             writes.require(Writes.MESSAGES);

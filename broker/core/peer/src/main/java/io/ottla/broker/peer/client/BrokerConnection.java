@@ -178,6 +178,11 @@ public final class BrokerConnection implements OpenBroker {
         }
     }
 
+    /** Checks that the broker still serves this connection. */
+    void probe() throws IOException {
+        learnVersions();
+    }
+
     @Override
     public VersionRange offered(ApiKey api) {
         return offered.getOrDefault(api, VersionRange.EMPTY);

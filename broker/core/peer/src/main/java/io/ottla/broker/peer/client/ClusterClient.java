@@ -30,6 +30,7 @@ public final class ClusterClient implements BrokerCalls, AutoCloseable {
     private final Home home;
     private final PeerAddress homeAddress;
     private final KeptConnections connections;
+    private final Optional<SpareConnections> spares;
 
     /**
      * The broker that the console belongs to.
@@ -91,16 +92,34 @@ public final class ClusterClient implements BrokerCalls, AutoCloseable {
 
     /** @param answerTimeoutMs the longest wait for an answer of a broker */
     public ClusterClient(Home home, int answerTimeoutMs) {
+        this(home, answerTimeoutMs, Optional.empty());
+    }
+
+    /** @param spares has connections of the same user, and gets this client's when it is closed */
+    public ClusterClient(Home home, SpareConnections spares) {
+        this(home, ANSWER_TIMEOUT_MS, Optional.of(spares));
+    }
+
+    private ClusterClient(Home home, int answerTimeoutMs, Optional<SpareConnections> spares) {
         this.home = home;
+        this.spares = spares;
         this.homeAddress = new PeerAddress(
                 null,
                 home.brokerId(),
                 home.address().getHostString(),
                 home.address().getPort());
-        this.connections = new KeptConnections(address -> address.equals(homeAddress)
+        this.connections = new KeptConnections(address -> connect(address, answerTimeoutMs));
+    }
+
+    private BrokerConnection connect(PeerAddress address, int answerTimeoutMs) throws IOException {
+        Optional<BrokerConnection> spare = spares.isPresent() ? spares.get().take(address) : Optional.empty();
+        if (spare.isPresent()) {
+            return spare.get();
+        }
+        return address.equals(homeAddress)
                 ? BrokerConnection.toHome(home, answerTimeoutMs)
                 : BrokerConnection.toOther(
-                        home, new InetSocketAddress(address.host(), address.port()), answerTimeoutMs));
+                        home, new InetSocketAddress(address.host(), address.port()), answerTimeoutMs);
     }
 
     public Home home() {
@@ -157,6 +176,6 @@ public final class ClusterClient implements BrokerCalls, AutoCloseable {
 
     @Override
     public void close() {
-        connections.close();
+        spares.ifPresentOrElse(kept -> connections.giveUp(kept::keep), connections::close);
     }
 }

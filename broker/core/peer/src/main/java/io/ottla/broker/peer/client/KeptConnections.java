@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * Keeps one connection to each address, and learns the brokers' addresses from the answers. For use by one thread. Only
@@ -98,7 +99,12 @@ public final class KeptConnections implements AutoCloseable {
 
     @Override
     public void close() {
-        open.values().forEach(BrokerConnection::close);
+        giveUp((_, connection) -> connection.close());
+    }
+
+    /** Passes all connections on. A later request connects again. */
+    void giveUp(BiConsumer<PeerAddress, BrokerConnection> receiver) {
+        open.forEach(receiver);
         open.clear();
     }
 }
