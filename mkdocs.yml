@@ -37,6 +37,7 @@ nav:
       - Read and write records: records.md
       - CSV and JSON arrays: csv.md
       - Postgres to a topic and back: postgres.md
+      - Produce over HTTP: http.md
       - Testing: testing.md
       - Test control: test-control.md
       - Groups: groups.md

@@ -107,6 +107,11 @@ public final class Ottla implements AutoCloseable {
         return broker.get().schemaRegistryUrl();
     }
 
+    /** The URL that takes records over HTTP. Empty unless {@code ottla.rest.listener} is set. */
+    public Optional<String> restProxyUrl() {
+        return broker.get().restProxyUrl();
+    }
+
     /** The address of the control for tests, over HTTP. Empty unless {@code ottla.test.listener} is set. */
     public Optional<Endpoint> testEndpoint() {
         return testEndpoint;

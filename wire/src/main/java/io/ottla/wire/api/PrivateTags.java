@@ -208,6 +208,10 @@ public final class PrivateTags {
     @CarriedBy(ProduceRequest.class)
     public static final int CONDITIONAL_APPEND = 15_000;
 
+    /** Names the user of an HTTP port whose records a broker passes on to their leader. */
+    @CarriedBy(ProduceRequest.class)
+    public static final int RELAYED_USER = 15_001;
+
     /** Appends the batches of a backup at their own offsets. */
     @CarriedBy(ProduceRequest.PartitionProduceData.class)
     public static final int RESTORED_RANGE = 15_000;

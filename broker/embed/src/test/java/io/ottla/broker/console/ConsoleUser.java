@@ -53,7 +53,7 @@ public record ConsoleUser(HttpClient browser, String console, String name, Strin
         await("/api/topics/" + topic + "/search", "'problems':[]");
     }
 
-    void produce(String topic, int partition, String value) throws IOException, InterruptedException {
+    public void produce(String topic, int partition, String value) throws IOException, InterruptedException {
         ActionsTest.assertAnswer(
                 post("/api/topics/" + topic + "/messages?partition=" + partition, value), 200, "offset");
     }

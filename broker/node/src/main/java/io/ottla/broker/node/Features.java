@@ -6,6 +6,7 @@ import io.ottla.broker.monitoring.wiring.MonitoringFeature;
 import io.ottla.broker.part.Feature;
 import io.ottla.broker.plugins.wiring.PluginsFeature;
 import io.ottla.broker.provision.wiring.ProvisionFeature;
+import io.ottla.broker.rest.wiring.RestFeature;
 import io.ottla.broker.schemas.wiring.SchemasFeature;
 import io.ottla.broker.status.wiring.StatusFeature;
 import io.ottla.broker.tier.wiring.TierFeature;
@@ -24,6 +25,7 @@ final class Features {
         features.add(new StatusFeature());
         features.add(new TierFeature());
         features.add(new SchemasFeature());
+        features.add(new RestFeature());
         features.add(new MirrorFeature());
         features.add(new ProvisionFeature());
         features.add(new ConsoleFeature());

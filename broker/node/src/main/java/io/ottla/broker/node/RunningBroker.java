@@ -43,6 +43,10 @@ public final class RunningBroker implements AutoCloseable {
         return webPort("ottla.schemas.listener").map(WebPort::url);
     }
 
+    public Optional<String> restProxyUrl() {
+        return webPort("ottla.rest.listener").map(WebPort::url);
+    }
+
     private Optional<WebPort> webPort(String key) {
         return webPorts.stream().filter(port -> port.key().equals(key)).findFirst();
     }

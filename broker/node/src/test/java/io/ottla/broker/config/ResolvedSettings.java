@@ -10,6 +10,7 @@ import io.ottla.broker.data.share.flight.ShareLimits;
 import io.ottla.broker.monitoring.prometheus.MetricsKeys;
 import io.ottla.broker.net.dispatch.quota.MutationQuotas;
 import io.ottla.broker.net.dispatch.quota.QuotaWindow;
+import io.ottla.broker.rest.RestKeys;
 import io.ottla.broker.schemas.SchemasKeys;
 import io.ottla.broker.status.StatusKeys;
 import io.ottla.broker.tier.Lane;
@@ -100,6 +101,7 @@ final class ResolvedSettings {
                 ConsoleKeys.writes(settings),
                 ConsoleKeys.signOn(settings),
                 SchemasKeys.address(settings),
+                RestKeys.address(settings),
                 settings.compressionCheck(),
                 settings.scrubIntervalMs(),
                 settings.tombstoneHoldMs(),

@@ -73,6 +73,7 @@ class MissingFeatureTest {
                 assertThat(broker.metricsEndpoint().isEmpty()).isEqualTo(missing.equals("MonitoringFeature"));
                 assertThat(broker.consoleEndpoint().isEmpty()).isEqualTo(missing.equals("ConsoleFeature"));
                 assertThat(broker.schemaRegistryUrl().isEmpty()).isEqualTo(missing.equals("SchemasFeature"));
+                assertThat(broker.restProxyUrl().isEmpty()).isEqualTo(missing.equals("RestFeature"));
             }
         }
         assertThat(fatal).isEmpty();
@@ -85,6 +86,7 @@ class MissingFeatureTest {
                 .set("ottla.metrics.listener", "localhost:0")
                 .set("ottla.console.listener", "localhost:0")
                 .set("ottla.schemas.listener", "localhost:0")
+                .set("ottla.rest.listener", "localhost:0")
                 .set("ottla.provision.topics", "orders:1")
                 .set("ottla.mirror.old.bootstrap.servers", "localhost:" + sourcePort)
                 .set("rsm.config.storage.root", folder.resolve("store").toString())

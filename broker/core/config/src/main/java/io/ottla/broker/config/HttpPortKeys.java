@@ -91,6 +91,22 @@ public record HttpPortKeys(String addressKey, String choiceKey, String server, b
                                 + obstacle(candidates.getFirst(), given).orElseThrow()));
     }
 
+    /**
+     * Returns the chosen listener, or else the strictest, for a port that applications use. Avoids the listener between brokers, to which a plug-in may give all rights. That listener's certificates do not
+     * count if clients have an encrypted listener of their own.
+     */
+    public Listener forClients(Map<String, String> given, NetworkSettings network) {
+        String betweenBrokers = network.interBrokerListenerName();
+        List<Listener> ofClients = network.listeners().stream()
+                .filter(listener -> !listener.name().equals(betweenBrokers))
+                .toList();
+        boolean isApart = ofClients.stream()
+                        .anyMatch(listener -> listener.securityProtocol().encrypted())
+                && network.listener(betweenBrokers).orElseThrow().securityProtocol() == SecurityProtocol.SSL;
+        return chosen(network.listeners(), given)
+                .orElseGet(() -> strictest(isApart ? ofClients : network.listeners(), betweenBrokers, given));
+    }
+
     /** The reason why the port cannot use a listener; empty if it can. */
     private Optional<String> obstacle(Listener listener, Map<String, String> given) {
         if (!(listener.security() instanceof Security.Sasl sasl)) {

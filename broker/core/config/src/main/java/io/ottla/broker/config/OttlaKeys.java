@@ -56,6 +56,12 @@ public final class OttlaKeys {
     /** The same for the schema registry. */
     public static final String SCHEMAS_LOGINS_LISTENER = "ottla.schemas.logins.listener";
 
+    /** The address that takes records over HTTP; none unless it is set. */
+    public static final String REST_LISTENER = "ottla.rest.listener";
+
+    /** The listener whose TLS and logins that port takes on; the strictest unless it is set. */
+    public static final String REST_LOGINS_LISTENER = "ottla.rest.logins.listener";
+
     /** Whether a port that has closed counts as the end of its node. */
     static final String PORT_WATCH_ENABLE = "ottla.port.watch.enable";
 
@@ -143,6 +149,8 @@ public final class OttlaKeys {
             SaslSettingsReader.GROUPS_CLAIM,
             CONSOLE_LOGINS_LISTENER,
             SCHEMAS_LOGINS_LISTENER,
+            REST_LISTENER,
+            REST_LOGINS_LISTENER,
             RaftTimeouts.FOUNDING_KEY,
             PORT_WATCH_ENABLE,
             BALANCE_BYTES_PER_SECOND,

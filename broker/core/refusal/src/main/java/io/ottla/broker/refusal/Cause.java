@@ -150,6 +150,7 @@ public enum Cause {
             "it needs a feature that is turned off",
             "Turn the feature on. The broker's log has the step, after the words 'turned off'."),
     REGISTRY_REFUSED("the schema registry does not accept its request", Cause.HTTP_REMEDY),
+    REST_REFUSED("the REST proxy does not accept its request", Cause.HTTP_REMEDY),
     CONSOLE_REFUSED("the console does not accept its request", Cause.HTTP_REMEDY),
     METRICS_REFUSED("the port of the metrics does not accept its request", Cause.HTTP_REMEDY),
     POLICY("a policy or a limit of the cluster forbids its request", "Remove the cause that the broker names."),

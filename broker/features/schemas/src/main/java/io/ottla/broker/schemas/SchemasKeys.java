@@ -5,13 +5,10 @@ import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.FeatureKeys;
 import io.ottla.broker.config.HttpPortKeys;
 import io.ottla.broker.config.Listener;
-import io.ottla.broker.config.NetworkSettings;
 import io.ottla.broker.config.NodeConfig;
 import io.ottla.broker.config.NodeKeys;
 import io.ottla.broker.config.OttlaKeys;
-import io.ottla.broker.config.SecurityProtocol;
 import io.ottla.controller.configdef.ConfigValues;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,23 +24,7 @@ public final class SchemasKeys implements FeatureKeys {
 
     /** The listener whose TLS, logins and rights hold for the registry. Called only if it has an {@link #address}. */
     public static Listener source(NodeConfig config) {
-        return source(config.configs().given(), config.network());
-    }
-
-    /**
-     * Avoids the listener between brokers, to which a plug-in may give all rights. That listener's certificates do not
-     * count if clients have an encrypted listener of their own.
-     */
-    private static Listener source(Map<String, String> given, NetworkSettings network) {
-        String betweenBrokers = network.interBrokerListenerName();
-        List<Listener> ofClients = network.listeners().stream()
-                .filter(listener -> !listener.name().equals(betweenBrokers))
-                .toList();
-        boolean isApart = ofClients.stream()
-                        .anyMatch(listener -> listener.securityProtocol().encrypted())
-                && network.listener(betweenBrokers).orElseThrow().securityProtocol() == SecurityProtocol.SSL;
-        return PORT.chosen(network.listeners(), given)
-                .orElseGet(() -> PORT.strictest(isApart ? ofClients : network.listeners(), betweenBrokers, given));
+        return PORT.forClients(config.configs().given(), config.network());
     }
 
     @Override
@@ -55,7 +36,7 @@ public final class SchemasKeys implements FeatureKeys {
     public void check(CoreSettings core) {
         Map<String, String> given = core.configs().given();
         if (PORT.address(given, core.node()).isPresent()) {
-            var _ = source(given, core.network());
+            var _ = PORT.forClients(given, core.network());
         }
     }
 }

@@ -106,6 +106,16 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
 
     @Override
     public void handle(RequestContext context, ProduceRequest request, Responder<ProduceResponse> responder) {
+        Optional<RequestContext> user =
+                request.unknownTaggedFields().isEmpty() ? Optional.empty() : RelayedProduce.userOf(context, request);
+        if (user.isPresent()) {
+            produce(user.get(), request, new RelayedProduce.Unthrottled(responder));
+        } else {
+            produce(context, request, responder);
+        }
+    }
+
+    private void produce(RequestContext context, ProduceRequest request, Responder<ProduceResponse> responder) {
         if (hooks.intercept(context, request, responder)) {
             return;
         }

@@ -32,4 +32,18 @@ public interface Authorizer {
     default RequestContext admit(RequestContext context, Session session, ApiKey api) {
         return context;
     }
+
+    /**
+     * Returns the principal and the rights of a request to an HTTP port, as if it had come by Kafka's protocol. Waits for
+     * plug-ins.
+     *
+     * @throws UndecidedException if the principal builder fails
+     */
+    default RequestContext contextOf(
+            Session session, ConnectionInfo connection, ApiKey api, String clientId, long nowMs) {
+        Access access = accessOf(session.principal(), connection, api);
+        var context = new RequestContext(
+                connection, session.principal(), (short) api.versions().highest(), 0, clientId, 0, nowMs, access);
+        return waitsFor(connection) ? admit(context, session, api) : context;
+    }
 }

@@ -38,23 +38,31 @@ public final class OwnCall<R> implements Responder<R> {
     /** @param access {@link Access#OWN} for requests about ACLs, which handlers refuse without an authorizer */
     public static CompletableFuture<ApiMessage> begin(
             HandlerTable handlers, String listener, ApiMessage request, Access access, long nowMs) {
-        return begin(handlers.find(ApiKey.find(request.apiKey())), listener, request, access, nowMs)
+        var here = new ConnectionInfo(NO_CONNECTION, listener, HERE, HERE);
+        var broker = new RequestContext(here, Principal.ANONYMOUS, (short) 0, 0, CLIENT_ID, 0, nowMs, access);
+        return beginFor(broker, handlers, request);
+    }
+
+    /** Sends a request in the newest version, with the rights and the quotas of a client, such as an HTTP port's. */
+    public static CompletableFuture<ApiMessage> beginFor(
+            RequestContext client, HandlerTable handlers, ApiMessage request) {
+        return begin(handlers.find(ApiKey.find(request.apiKey())), client, request)
                 .thenApply(answer -> answer);
     }
 
     // The caller has found the handler by the request's API.
     @SuppressWarnings("unchecked")
     private static <Q extends ApiMessage, R extends ApiMessage> CompletableFuture<R> begin(
-            ApiHandler<Q, R> handler, String listener, ApiMessage request, Access access, long nowMs) {
+            ApiHandler<Q, R> handler, RequestContext client, ApiMessage request) {
         RequestContext context = new RequestContext(
-                new ConnectionInfo(NO_CONNECTION, listener, HERE, HERE),
-                Principal.ANONYMOUS,
+                client.connection(),
+                client.principal(),
                 (short) handler.versions().highest(),
                 0,
-                CLIENT_ID,
-                0,
-                nowMs,
-                access);
+                client.clientId(),
+                client.requestBytes(),
+                client.receivedAtMs(),
+                client.access());
         OwnCall<R> call = new OwnCall<>();
         PermittedCall.handle(handler, context, (Q) request, call);
         return call.answer;

@@ -13,6 +13,7 @@ import io.ottla.broker.net.http.ResponseSender.Part;
 import io.ottla.storage.budget.Sender;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -71,7 +72,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
         CLOSED
     }
 
-    private record Gathering(ByteBuf bytes, int bytesMax, CompletableFuture<byte[]> done) {}
+    /** @param keptBytes the memory that the handler keeps meanwhile; empty if it waits for the whole body */
+    private record Gathering(ByteBuf bytes, int bytesMax, OptionalLong keptBytes, CompletableFuture<byte[]> done) {}
 
     private record Offer(Part part, long sinceCheck, CompletableFuture<Void> taken) {}
 
@@ -105,6 +107,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
             received.release();
         }
         read();
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext unused) {
+        passPartOfBody();
     }
 
     @Override
@@ -195,15 +202,41 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
         }
     }
 
-    /** Reads the body for the handler. */
-    void gather(int bytesMax, CompletableFuture<byte[]> done) {
+    /**
+     * Reads the body for the handler, once the response so far has left.
+     *
+     * @param keptBytes present if the handler takes the body in parts
+     */
+    void gather(int bytesMax, OptionalLong keptBytes, CompletableFuture<byte[]> done) {
         if (phase != Phase.HANDLER) {
             done.completeExceptionally(closed());
             return;
         }
-        gathering = new Gathering(context.alloc().directBuffer(0), bytesMax, done);
-        awaitClient(Phase.BODY, HttpLimits.BODY_CHECKS);
+        gathering = new Gathering(context.alloc().directBuffer(0), bytesMax, keptBytes, done);
+        if (!sender.isSending()) {
+            beginGathering();
+        }
+    }
+
+    private void beginGathering() {
+        responseBytes = 0;
+        awaitClient(Phase.BODY, hasResponse ? HttpLimits.IDLE_CHECKS : HttpLimits.BODY_CHECKS);
         readBody();
+        passPartOfBody();
+    }
+
+    /** Gives all that has arrived to a handler that takes the body in parts. */
+    private void passPartOfBody() {
+        if (phase == Phase.BODY
+                && gathering.keptBytes().isPresent()
+                && gathering.bytes().isReadable()) {
+            passBody();
+        }
+    }
+
+    private void passBody() {
+        byte[] body = ByteBufUtil.getBytes(gathering.bytes());
+        endGathering().complete(body);
     }
 
     private void readBody() {
@@ -214,13 +247,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
             if (bytes.readableBytes() > gathering.bytesMax()) {
                 throw HttpRefusal.bodyBeyond(gathering.bytesMax());
             }
-            bodyBytes = reader.isComplete() ? bytes.readableBytes() : bytes.capacity();
+            bodyBytes =
+                    gathering.keptBytes().orElse(0) + (reader.isComplete() ? bytes.readableBytes() : bytes.capacity());
             if (!countMemory()) {
                 throw limits.noMemory();
             }
             if (reader.isComplete()) {
-                byte[] body = ByteBufUtil.getBytes(bytes);
-                endGathering().complete(body);
+                passBody();
             } else if (bytes.readableBytes() / HttpLimits.OWN_BYTES > piecesBefore) {
                 // Single bytes are no progress.
                 occupancy.waitsFromNow(this);
@@ -283,7 +316,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
             endResponse();
         } else if (phase == Phase.HANDLER) {
             awaitHandler();
-            takeOffer();
+            if (gathering != null) {
+                beginGathering();
+            } else {
+                takeOffer();
+            }
         }
     }
 
@@ -367,7 +404,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
         }
         switch (phase) {
             case HEAD -> refuse(limits.late("head", HttpLimits.PATIENCE_CHECKS));
-            case BODY -> refuse(limits.late("body", HttpLimits.BODY_CHECKS));
+            case BODY -> refuse(limits.late("body", hasResponse ? HttpLimits.IDLE_CHECKS : HttpLimits.BODY_CHECKS));
             case IDLE, HANDLER, ANSWERED, REST, CLOSING, CLOSED -> closeNow();
         }
     }
@@ -384,7 +421,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Occup
 
     @Override
     public void evict(HttpRefusal why) {
-        if (phase == Phase.HEAD || phase == Phase.BODY) {
+        if (phase == Phase.HEAD || (phase == Phase.BODY && !hasResponse)) {
             var unused = context.writeAndFlush(ResponseSender.refusal(why));
         }
         closeNow();

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -29,8 +30,8 @@ import org.slf4j.LoggerFactory;
 /**
  * A request and its response, as a handler sees them. Used by the request's thread.
  *
- * <p>A response belongs to the port once it is passed on, so its bytes must not change. Only {@link #body} and {@link
- * #sendPart} wait for the client. The response to HEAD has no body, whatever the handler passes.
+ * <p>A response belongs to the port once it is passed on, so its bytes must not change. Only {@link #body}, {@link
+ * #bodyPart} and {@link #sendPart} wait for the client. The response to HEAD has no body, whatever the handler passes.
  */
 public final class HttpExchange {
     private static final Logger LOG = LoggerFactory.getLogger(HttpExchange.class);
@@ -140,7 +141,18 @@ public final class HttpExchange {
      */
     public byte[] body(int bytesMax) throws IOException {
         checkBodySize(bytesMax);
-        return await(done -> connection.gather(bytesMax, done));
+        return await(done -> connection.gather(bytesMax, OptionalLong.empty(), done));
+    }
+
+    /**
+     * Waits for more of the body, in place of {@link #body}, and returns all that has arrived. The calls may alternate
+     * with the parts of a response.
+     *
+     * @param bytesKept the memory that the handler keeps of earlier parts. It counts against the port's limit
+     * @return no bytes at the end of the body
+     */
+    public byte[] bodyPart(long bytesKept) throws IOException {
+        return await(done -> connection.gather(Integer.MAX_VALUE, OptionalLong.of(bytesKept), done));
     }
 
     /** Sets a header of the response. */

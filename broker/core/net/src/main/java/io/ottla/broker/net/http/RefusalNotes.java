@@ -17,6 +17,7 @@ public record RefusalNotes(Refusals record, Port port) {
     public enum Port {
         REGISTRY("schema registry", Cause.REGISTRY_REFUSED, Set.of(401, 403, 413, 415, 421)),
 
+        REST("REST proxy", Cause.REST_REFUSED, Set.of(401, 403, 413, 415)),
         /** The console's pages show missing rights and wrong passwords to their user. */
         CONSOLE("console", Cause.CONSOLE_REFUSED, Set.of(421)),
 

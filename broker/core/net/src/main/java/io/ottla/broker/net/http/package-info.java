@@ -1,5 +1,5 @@
 /**
- * The HTTP server of the console, the schema registry, the metrics and the control for tests.
+ * The HTTP server of the console, the schema registry, the REST proxy, the metrics and the control for tests.
  *
  * <pre>
  *   the port's I/O loop                                       a thread for each request

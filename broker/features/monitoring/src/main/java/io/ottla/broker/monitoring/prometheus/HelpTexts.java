@@ -57,6 +57,8 @@ final class HelpTexts {
             entry("network_received_bytes_total", "Bytes of received requests, over all listeners"),
             entry("network_sent_bytes_total", "Bytes of sent responses, over all listeners"),
             entry("shard_queued_messages", "Messages that wait for a shard, the owner of some of the partitions"),
+            entry("rest_requests_total", "Requests that the REST proxy has responded to, by their HTTP status"),
+            entry("rest_records_total", "Records that the REST proxy has sent to their leaders, as stored or failed"),
             entry("schema_requests_total", "Requests that the schema registry has responded to, by their HTTP status"),
             entry("schema_subjects", "Subjects of the schema registry, soft-deleted ones included"),
             entry("schema_versions", "Versions in the schema registry, soft-deleted ones included"),

@@ -35,22 +35,19 @@ public final class UserRights implements Rights {
     /** Like {@link #of}, with the user's name as the authorizer sees it. */
     public static Requester requester(
             Authorizer authorizer, Session session, ConnectionInfo connection, ApiKey api, long nowMs) {
-        var principal = session.principal();
-        Access access = authorizer.accessOf(session.principal(), connection, api);
-        if (authorizer.waitsFor(connection)) {
-            var context = new RequestContext(
-                    connection, session.principal(), (short) api.versions().highest(), 0, CLIENT_ID, 0, nowMs, access);
-            try {
-                RequestContext admitted = authorizer.admit(context, session, api);
-                access = admitted.access();
-                principal = admitted.principal();
-            } catch (UndecidedException failed) {
-                throw undecided();
-            }
+        try {
+            return requester(authorizer.contextOf(session, connection, api, CLIENT_ID, nowMs));
+        } catch (UndecidedException failed) {
+            throw undecided();
         }
-        var actor =
-                new Actor(principal.toString(), connection.remote().getAddress().getHostAddress(), CLIENT_ID);
-        return new Requester(actor, access.isUnlimited() ? Rights.ALL : new UserRights(access));
+    }
+
+    /** @param user a result of {@link Authorizer#contextOf} */
+    public static Requester requester(RequestContext user) {
+        String address = user.connection().remote().getAddress().getHostAddress();
+        return new Requester(
+                new Actor(user.principal().toString(), address, user.clientId()),
+                user.access().isUnlimited() ? Rights.ALL : new UserRights(user.access()));
     }
 
     private static Refusal undecided() {

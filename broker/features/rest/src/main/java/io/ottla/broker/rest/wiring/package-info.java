@@ -1,0 +1,2 @@
+/** Plugs the REST proxy into a node. */
+package io.ottla.broker.rest.wiring;
