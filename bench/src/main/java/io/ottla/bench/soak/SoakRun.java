@@ -76,7 +76,8 @@ final class SoakRun {
             cluster.found(folder, Rounds.steadyNode(plan.seed()), plan.cores());
             cluster.age(plan.seed());
             try (Stage stage = new Stage(recorder, cluster.clientSettings(), folder, plan.acks(), plan.slowdown());
-                    Load load = new Load(stage, cluster.registries(), cluster.secondSite(), plan.seed())) {
+                    Load load = new Load(
+                            stage, cluster.registries(), cluster.restProxies(), cluster.secondSite(), plan.seed())) {
                 new SoakRun(plan, out, recorder, cluster, stage, load).run();
             }
         }

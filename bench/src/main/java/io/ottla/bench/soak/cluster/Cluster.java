@@ -210,11 +210,19 @@ public final class Cluster implements AutoCloseable {
         return processes.connection();
     }
 
-    public List<Registry> registries() throws IOException {
+    public List<HttpsPort> registries() throws IOException {
+        return portsAt(HttpsPort.OF_REGISTRY);
+    }
+
+    public List<HttpsPort> restProxies() throws IOException {
+        return portsAt(HttpsPort.OF_REST_PROXY);
+    }
+
+    private List<HttpsPort> portsAt(String key) throws IOException {
         Path authority = Path.of(clientSettings().get("ssl.truststore.location").toString());
         var tls = TlsSockets.contextTrusting(authority).getSocketFactory();
         return nodes.stream()
-                .map(node -> new Registry(node.settings().properties().get(Registry.LISTENER), tls))
+                .map(node -> new HttpsPort(node.settings().properties().get(key), tls))
                 .toList();
     }
 

@@ -67,7 +67,8 @@ final class NodeSettings {
             options += " -XX:TieredStopAtLevel=1";
         }
         TargetSettings settings = node.at(node.network().withVariables(options));
-        settings = settings.with(Registry.LISTENER, settings.host() + ":" + FreePorts.pick());
+        settings = settings.with(HttpsPort.OF_REGISTRY, settings.host() + ":" + FreePorts.pick());
+        settings = settings.with(HttpsPort.OF_REST_PROXY, settings.host() + ":" + FreePorts.pick());
         for (String line : ALL.lines().filter(line -> !line.isEmpty()).toList()) {
             String[] keyAndValue = line.split("=", 2);
             settings = settings.with(keyAndValue[0], keyAndValue[1]);

@@ -1,6 +1,6 @@
 package io.ottla.bench.soak.load;
 
-import io.ottla.bench.soak.cluster.Registry;
+import io.ottla.bench.soak.cluster.HttpsPort;
 import io.ottla.bench.soak.cluster.SecondSite;
 import io.ottla.bench.soak.history.Event;
 import io.ottla.bench.soak.history.Event.Drained;
@@ -20,9 +20,10 @@ public final class Load implements AutoCloseable {
     private final List<Application> applications;
 
     /** Creates the topics, and starts the applications. */
-    public Load(Stage stage, List<Registry> registries, SecondSite secondSite, long seed) {
+    public Load(
+            Stage stage, List<HttpsPort> registries, List<HttpsPort> restProxies, SecondSite secondSite, long seed) {
         this.stage = stage;
-        applications = Workloads.on(stage, registries, secondSite);
+        applications = Workloads.on(stage, registries, restProxies, secondSite);
         SplittableRandom random = new SplittableRandom(seed);
         applications.forEach(application -> application.start(stage, random.split()));
     }

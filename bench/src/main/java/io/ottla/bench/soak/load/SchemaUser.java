@@ -1,6 +1,6 @@
 package io.ottla.bench.soak.load;
 
-import io.ottla.bench.soak.cluster.Registry;
+import io.ottla.bench.soak.cluster.HttpsPort;
 import io.ottla.bench.soak.history.Event;
 import java.io.IOException;
 import java.util.List;
@@ -21,12 +21,12 @@ final class SchemaUser implements Workload {
     private static final int SUBJECTS = 10;
 
     private final Stage stage;
-    private final List<Registry> registries;
+    private final List<HttpsPort> registries;
     private final LongAdder registered;
     /** Each life first deletes the subject that the one before may have left. */
     private long number;
 
-    SchemaUser(Stage stage, List<Registry> registries) {
+    SchemaUser(Stage stage, List<HttpsPort> registries) {
         this.stage = stage;
         this.registries = registries;
         registered = stage.counter("schemas registered");
@@ -39,7 +39,7 @@ final class SchemaUser implements Workload {
                 ask(life, "DELETE", subject() + "?permanent=" + permanent, "");
             }
             number++;
-            Registry.Answer stored = ask(life, "POST", subject() + "/versions", SCHEMA.formatted(number));
+            HttpsPort.Answer stored = ask(life, "POST", subject() + "/versions", SCHEMA.formatted(number));
             long id = numberIn(stored, ID);
             if (id == Event.NONE) {
                 throw new IOException("the registry has named no id: " + stored);
@@ -55,15 +55,15 @@ final class SchemaUser implements Workload {
         return "/subjects/s" + number % SUBJECTS;
     }
 
-    private Registry.Answer ask(Life life, String method, String path, String body) throws IOException {
-        Registry.Answer answer = life.pick(registries).ask(method, path, body);
+    private HttpsPort.Answer ask(Life life, String method, String path, String body) throws IOException {
+        HttpsPort.Answer answer = life.pick(registries).ask(method, path, body);
         if (answer.status() != OK && answer.status() != NOT_FOUND) {
             throw new IOException("the registry answers " + method + " with " + answer.status());
         }
         return answer;
     }
 
-    private static long numberIn(Registry.Answer answer, Pattern pattern) {
+    private static long numberIn(HttpsPort.Answer answer, Pattern pattern) {
         Matcher found = pattern.matcher(answer.body());
         return answer.status() == OK && found.find() ? Long.parseLong(found.group(1)) : Event.NONE;
     }

@@ -1,6 +1,6 @@
 package io.ottla.bench.soak.load;
 
-import io.ottla.bench.soak.cluster.Registry;
+import io.ottla.bench.soak.cluster.HttpsPort;
 import io.ottla.bench.soak.cluster.SecondSite;
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 final class Workloads {
     private Workloads() {}
 
-    static List<Application> on(Stage stage, List<Registry> registries, SecondSite secondSite) {
+    static List<Application> on(
+            Stage stage, List<HttpsPort> registries, List<HttpsPort> restProxies, SecondSite secondSite) {
         return Stream.of(
                         Application.pair("writer", new IdempotentWriter(stage)),
                         Application.pair("transactor", new TransactionalWriter(stage)),
@@ -24,6 +25,7 @@ final class Workloads {
                         Application.one("scanner", new KeyScanner(stage)),
                         Application.one("auditor", new Auditor(stage)),
                         Application.one("schemas", new SchemaUser(stage, registries)),
+                        Application.one("http", new HttpWriter(stage, restProxies)),
                         Application.one("mirror", new MirrorReader(stage, secondSite)),
                         Application.one("backup", new BackupTaker(stage)),
                         Application.one("mover", new Mover(stage)),

@@ -11,9 +11,10 @@ import java.util.Base64;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
-/** The schema registry of one node, over HTTPS and with a login. Any thread may use it. */
-public record Registry(String address, SSLSocketFactory tls) {
-    static final String LISTENER = "ottla.schemas.listener";
+/** The schema registry or the REST proxy of one node, asked with a login. Any thread may use it. */
+public record HttpsPort(String address, SSLSocketFactory tls) {
+    static final String OF_REGISTRY = "ottla.schemas.listener";
+    static final String OF_REST_PROXY = "ottla.rest.listener";
 
     private static final int TIMEOUT_MS = 10_000;
 

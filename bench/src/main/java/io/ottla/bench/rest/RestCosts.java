@@ -1,0 +1,124 @@
+package io.ottla.bench.rest;
+
+import io.ottla.bench.proc.ProcessUsage;
+import io.ottla.bench.startup.Launcher;
+import io.ottla.broker.node.TemporaryFolders;
+import io.ottla.compat.Installation;
+import io.ottla.compat.process.NodeSecurity;
+import io.ottla.compat.process.OttlaProcess;
+import io.ottla.compat.process.Target;
+import io.ottla.compat.process.TargetKind;
+import io.ottla.compat.process.TargetSettings;
+import io.ottla.compat.process.TlsSockets;
+import io.ottla.testkit.FreePorts;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javax.net.ssl.SSLSocketFactory;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Runs each kind of request against one node, and prints a table. */
+@Command(
+        name = "bench/rest",
+        mixinStandardHelpOptions = true,
+        showDefaultValues = true,
+        description = "Measures produce over HTTPS with a login.")
+public final class RestCosts implements Callable<Integer> {
+    private static final int BATCH = 100;
+    private static final int BATCH_GOAL_PER_S = 20_000;
+    private static final int SINGLE_GOAL_MICROS = 1_000;
+    private static final String VALUE = "{\"order\":4711,\"note\":\"" + "x".repeat(76) + "\"}";
+    private static final String V2_TYPE = "application/vnd.kafka.json.v2+json";
+    private static final String V3_PATH = "/v3/clusters/any/topics/orders/records";
+
+    @Option(names = "--seconds", description = "of each load, and of the warm-up before it", defaultValue = "5")
+    int seconds;
+
+    @Option(names = "--connections", description = "each has one request under way", defaultValue = "4")
+    int connections;
+
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new RestCosts()).execute(arguments));
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException, ExecutionException {
+        new Launcher(Installation.ottlaHome()).prepare();
+        Path folder = Files.createTempDirectory("ottla-bench");
+        Path certificates = folder.resolve("certificates");
+        NodeSecurity security =
+                NodeSecurity.strictest(certificates, List.of(TargetKind.OTTLA)).withAcls();
+        String proxy = "127.0.0.1:" + FreePorts.pick();
+        String console = "127.0.0.1:" + FreePorts.pick();
+        TargetSettings settings = security.secure(TargetSettings.in(folder))
+                .with(OttlaProcess.DEFAULTS_KEY, "ottla")
+                .with("auto.create.topics.enable", "true")
+                .with("num.partitions", "6")
+                .with("ottla.rest.listener", proxy)
+                .with("ottla.console.listener", console);
+        boolean areGoalsMet = true;
+        try (Target broker = TargetKind.OTTLA.create(settings)) {
+            broker.start();
+            SSLSocketFactory tls =
+                    TlsSockets.contextTrusting(certificates.resolve("ca.pem")).getSocketFactory();
+            System.out.println("| request | records a second | CPU time for a record, µs |\n|---|---:|---:|");
+            for (Post post : posts("https://" + proxy, "https://" + console)) {
+                areGoalsMet &= measure(post, tls, broker.pid());
+            }
+        }
+        TemporaryFolders.delete(List.of(folder));
+        return areGoalsMet ? 0 : 1;
+    }
+
+    private static List<Post> posts(String proxy, String console) {
+        URI v2 = URI.create(proxy + "/topics/orders");
+        URI v3 = URI.create(proxy + V3_PATH);
+        return List.of(
+                new Post("v2, one record", v2, V2_TYPE, v2Body(1), 1),
+                new Post("v3, one record", v3, "application/json", v3Body(1), 1),
+                new Post("v2, 100 records", v2, V2_TYPE, v2Body(BATCH), BATCH),
+                new Post("v3, 100 records", v3, "application/json", v3Body(BATCH), BATCH),
+                new Post(
+                        "the console, one record without a key",
+                        URI.create(console + "/api/topics/orders/messages"),
+                        "text/plain",
+                        VALUE,
+                        1));
+    }
+
+    private static String v2Body(int records) {
+        return IntStream.range(0, records)
+                .mapToObj(key -> "{\"key\":" + key + ",\"value\":" + VALUE + "}")
+                .collect(Collectors.joining(",", "{\"records\":[", "]}"));
+    }
+
+    private static String v3Body(int records) {
+        return IntStream.range(0, records)
+                .mapToObj(key -> "{\"key\":{\"type\":\"JSON\",\"data\":" + key
+                        + "},\"value\":{\"type\":\"JSON\",\"data\":" + VALUE + "}}")
+                .collect(Collectors.joining());
+    }
+
+    /** Returns true if the goal is met. */
+    private boolean measure(Post post, SSLSocketFactory tls, long pid) throws InterruptedException, ExecutionException {
+        Duration time = Duration.ofSeconds(seconds);
+        var _ = post.repeat(tls, connections, time);
+        long cpuMsBefore = ProcessUsage.of(pid).cpuMs();
+        long beganNs = System.nanoTime();
+        long records = post.repeat(tls, connections, time);
+        double perSecond = records * 1e9 / (System.nanoTime() - beganNs);
+        double cpuMicros = (ProcessUsage.of(pid).cpuMs() - cpuMsBefore) * 1e3 / records;
+        System.out.printf(Locale.ROOT, "| %s | %,.0f | %,.1f |%n", post.title(), perSecond, cpuMicros);
+        return post.records() == 1 ? cpuMicros < SINGLE_GOAL_MICROS : perSecond >= BATCH_GOAL_PER_S;
+    }
+}

@@ -1,0 +1,2 @@
+/** Measures produce over HTTP. */
+package io.ottla.bench.rest;
