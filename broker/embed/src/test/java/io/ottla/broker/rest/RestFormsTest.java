@@ -85,7 +85,7 @@ class RestFormsTest {
                     json   | {'value':1},{'value':2,'partition':1}   | 404 {'error_code':40402,
                     json   | {'value':1},{'value':2,'partition':0.5} | 422 {'error_code':422,'message':'\\'partition
                     json   | {'value':1},{'value':}                  | 400 {'error_code':400,'message':'The body is not valid
-                    json   | {'value':1,'value':2}                   | 400 {'error_code':400,
+                    json   | {'value':1,'value':2}                   | 422 {'error_code':422,
                     json   | ``                                      | 422 {'error_code':422,
                     binary | {'value':'dg=='},{'value':'a b'}        | 400 {'error_code':400,'message':'records[1]: The value
                     string | {'value':'\\ud800'}                      | 400 {'error_code':400,

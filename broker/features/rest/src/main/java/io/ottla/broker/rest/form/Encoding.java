@@ -28,7 +28,7 @@ public final class Encoding {
     /**
      * A key or a value.
      *
-     * @param bytes null for JSON's null. Otherwise they fill their array
+     * @param bytes null for JSON's null
      * @param format empty if a null has neither a type nor a schema
      */
     record Encoded(ByteBuffer bytes, Optional<Format> format, Optional<Version> schema) {}

@@ -3,7 +3,9 @@ package io.ottla.broker.rest.form;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import tools.jackson.core.JacksonException;
@@ -12,7 +14,6 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
 
 /**
@@ -23,10 +24,8 @@ final class JsonInput implements AutoCloseable {
     /** For the records and their headers together. Each takes far more heap than its JSON. */
     static final int ELEMENTS_MAX = 20_000;
 
-    private static final JsonFactory FACTORY = JsonFactory.builder()
-            .disable(JsonFactory.Feature.CHARSET_DETECTION)
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .build();
+    private static final JsonFactory FACTORY =
+            JsonFactory.builder().disable(JsonFactory.Feature.CHARSET_DETECTION).build();
 
     private final JsonParser parser;
     private final int codeOfMistakes;
@@ -34,7 +33,8 @@ final class JsonInput implements AutoCloseable {
 
     /** @param codeOfMistakes the code for valid JSON that has the wrong form */
     JsonInput(ByteBuffer json, int codeOfMistakes) {
-        this.parser = FACTORY.createParser(ObjectReadContext.empty(), json.array(), json.position(), json.remaining());
+        this.parser = FACTORY.createParser(
+                ObjectReadContext.empty(), json.array(), json.arrayOffset() + json.position(), json.remaining());
         this.codeOfMistakes = codeOfMistakes;
     }
 
@@ -79,8 +79,13 @@ final class JsonInput implements AutoCloseable {
         if (!parser.hasToken(JsonToken.START_OBJECT)) {
             throw mistake(what + " must be an object");
         }
+        // The parser could find repeated names too, but would keep all names inside a record's data for that.
+        Set<String> seen = new HashSet<>();
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             if (parser.nextToken() != JsonToken.VALUE_NULL) {
+                if (!seen.add(name)) {
+                    throw mistake("The field \"" + name + "\" is given twice");
+                }
                 reader.accept(name);
             }
         }

@@ -14,7 +14,7 @@ public final class V3Stream {
     private V3Stream() {}
 
     /** @param isBroken true after wrong syntax. The start of the next record is then unknown, and the stream must end */
-    public record Reports(ByteBuffer lines, boolean isBroken) {}
+    public record Reports(ByteArrayOutputStream lines, boolean isBroken) {}
 
     /** @param portion a result of {@link RecordSplitter#next} */
     public static Reports answer(ByteBuffer portion, Target target) throws InterruptedException {
@@ -31,7 +31,7 @@ public final class V3Stream {
         V3Record.storeAll(records, target);
         var lines = new ByteArrayOutputStream();
         records.forEach(record -> writeLine(record.report(target), lines));
-        return new Reports(ByteBuffer.wrap(lines.toByteArray()), isBroken);
+        return new Reports(lines, isBroken);
     }
 
     private static V3Record read(JsonInput in) {

@@ -50,7 +50,7 @@ final class Streaming {
             if (portion.isPresent()) {
                 V3Stream.Reports reports = production.answer(portion.get(), V3Stream::answer);
                 isLast = reports.isBroken() || splitter.isDone();
-                send(reports.lines().array(), isLast);
+                send(reports.lines().toByteArray(), isLast);
             } else if (splitter.isDone()) {
                 isLast = true;
             } else {

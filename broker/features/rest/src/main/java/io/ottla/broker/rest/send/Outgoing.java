@@ -9,7 +9,7 @@ import java.util.OptionalInt;
  * A record that is to be stored.
  *
  * @param partition empty if the key decides
- * @param key fills its array. It may be null, like the value
+ * @param key may be null, like the value
  */
 public record Outgoing(
         OptionalInt partition, long timestampMs, ByteBuffer key, ByteBuffer value, List<RecordHeader> headers) {

@@ -5,6 +5,7 @@ import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.text.placement.Partitioner;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.wire.api.ErrorCode;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -92,9 +93,7 @@ public final class Producer {
         for (int index = 0; index < records.size(); index++) {
             Outgoing record = records.get(index);
             int partition = record.partition()
-                    .orElseGet(() -> record.key() == null
-                            ? ofKeyless
-                            : Partitioner.MURMUR2.partitionOf(record.key().array(), count));
+                    .orElseGet(() -> record.key() == null ? ofKeyless : partitionOf(record.key(), count));
             if (topic.partition(partition) == null) {
                 receipts[index] = new Receipt.Failed(
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "The topic has no partition " + partition);
@@ -105,6 +104,12 @@ public final class Producer {
         }
         int throttleTimeMs = new Delivery(leaders, writers, steadyMs, topic, user).run(queues.values());
         return new Sent(List.of(receipts), throttleTimeMs);
+    }
+
+    private static int partitionOf(ByteBuffer key, int count) {
+        byte[] bytes = new byte[key.remaining()];
+        key.get(key.position(), bytes);
+        return Partitioner.MURMUR2.partitionOf(bytes, count);
     }
 
     /** Chooses at random. With turns, two topics that are written alternately would use only half of their partitions. */
