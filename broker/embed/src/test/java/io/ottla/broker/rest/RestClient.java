@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** For tests: posts to the REST proxy of a broker. Apostrophes stand for quotes, in requests and responses. */
-record RestClient(String url, HttpClient http, Map<String, String> headers) {
+public record RestClient(String url, HttpClient http, Map<String, String> headers) {
     static final String V3 = "/v3/clusters/any/topics/";
 
     private static final HttpClient PLAIN = builder().build();
@@ -28,7 +28,7 @@ record RestClient(String url, HttpClient http, Map<String, String> headers) {
         return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY);
     }
 
-    static RestClient of(Ottla broker) {
+    public static RestClient of(Ottla broker) {
         return new RestClient(broker.restProxyUrl().orElseThrow(), PLAIN, Map.of());
     }
 
@@ -55,7 +55,7 @@ record RestClient(String url, HttpClient http, Map<String, String> headers) {
         return post("/topics/" + topic, "application/vnd.kafka." + format + ".v2+json", body);
     }
 
-    String v3(String topic, String body) {
+    public String v3(String topic, String body) {
         return post(V3 + topic + "/records", "application/json", body);
     }
 
@@ -65,7 +65,7 @@ record RestClient(String url, HttpClient http, Map<String, String> headers) {
                 .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))));
     }
 
-    String get(String path) {
+    public String get(String path) {
         return send(request(path));
     }
 

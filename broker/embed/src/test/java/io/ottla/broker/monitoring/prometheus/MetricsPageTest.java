@@ -18,6 +18,7 @@ import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.monitoring.scrape.AllValues;
 import io.ottla.broker.monitoring.telemetry.TelemetryMetrics;
 import io.ottla.broker.node.Traffic;
+import io.ottla.broker.rest.RestClient;
 import io.ottla.broker.schemas.http.RegistryClient;
 import io.ottla.broker.security.sasl.SaslLogins;
 import io.ottla.broker.security.sasl.SaslMechanism;
@@ -89,11 +90,14 @@ class MetricsPageTest {
                 .set("ottla.metrics.listener", "localhost:0")
                 .set("broker.rack", "a")
                 .set("ottla.schemas.listener", ":0")
+                .set("ottla.rest.listener", ":0")
                 .set("ottla.mirror.old.bootstrap.servers", "localhost:" + controllerPort)
                 .build();
         try (Ottla broker = Ottla.start(settings)) {
             Traffic.produce(broker);
             RegistryClient.of(broker).get("/");
+            RestClient.of(broker).v3("by-http", "{}");
+            RestClient.of(broker).get("/");
             RequestErrors.count(broker.metrics(), "Fetch", "OFFSET_OUT_OF_RANGE", RequestErrors.CONSOLE_CLIENT_ID);
             add(broker.metrics(), samples);
         }

@@ -57,7 +57,7 @@ public final class RestEndpoint implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         Answers.forbidCachingAndSniffing(exchange);
         try {
-            count(answer(exchange));
+            answer(exchange);
         } catch (Problem | HttpRefusal | Refusal failure) {
             Problem problem = problemOf(failure);
             boolean isV2 = exchange.uri().getPath().startsWith("/topics");
@@ -80,19 +80,18 @@ public final class RestEndpoint implements AutoCloseable {
         return new Problem(failure instanceof HttpRefusal limit ? limit.status() : Problem.BUSY, failure.getMessage());
     }
 
-    /** Returns the status of the response. */
-    private int answer(HttpExchange exchange) throws IOException, InterruptedException {
+    private void answer(HttpExchange exchange) throws IOException, InterruptedException {
         refuseBrowser(exchange);
         Services services = serving.await().orElseThrow(() -> new Problem(Problem.BUSY, "The broker is starting"));
         if (exchange.isProbe()) {
             exchange.sendWithoutBody(HttpURLConnection.HTTP_OK);
-            return HttpURLConnection.HTTP_OK;
+            return;
         }
         Route route = Route.of(exchange);
         ConnectionInfo connection = services.entrance().connectionOf(exchange);
         try {
             answer(route, exchange, services, connection);
-            return route instanceof Route.V3Entries ? MULTI_STATUS : HttpURLConnection.HTTP_OK;
+            count(route instanceof Route.V3Entries ? MULTI_STATUS : HttpURLConnection.HTTP_OK);
         } finally {
             connection.attachments().closed();
         }
