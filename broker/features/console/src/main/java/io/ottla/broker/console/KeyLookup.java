@@ -12,6 +12,7 @@ import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,6 +78,9 @@ final class KeyLookup {
         }
         Partitioner likely =
                 sample.likelyPartitioner(count, Partitioner.MURMUR2).orElse(Partitioner.MURMUR2);
+        if (hasSkipped && !sample.bestFit(count).isProven()) {
+            doubts.accept("The key went by " + likely.title() + ", although some of the topic's keys cannot be read.");
+        }
         sample.fitOf(likely, count).remark().ifPresent(remark -> doubts.accept("Note: " + remark + "."));
         return likely.partitionOf(key, count);
     }
@@ -129,11 +133,20 @@ final class KeyLookup {
     }
 
     /** Leaves out the empty partitions, and those whose leader tells no offsets. */
-    private List<Log> logs() throws IOException {
+    private List<Log> logs() {
         List<LedPartition> sources = LedPartition.allOf(topic);
         Map<Integer, List<TopicPartition>> leaders = LedPartition.byLeader(sources);
-        Map<TopicPartition, Long> starts = PartitionReads.offsets(client, leaders, PartitionReads.EARLIEST);
-        Map<TopicPartition, Long> ends = PartitionReads.offsets(client, leaders, PartitionReads.LATEST);
+        Map<TopicPartition, Long> starts = new HashMap<>();
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        leaders.forEach((leader, led) -> {
+            try {
+                starts.putAll(PartitionReads.offsets(client, Map.of(leader, led), PartitionReads.EARLIEST));
+                ends.putAll(PartitionReads.offsets(client, Map.of(leader, led), PartitionReads.LATEST));
+            } catch (IOException silent) {
+                // While a leader changes, the other partitions still show the topic's hash.
+                hasSkipped = true;
+            }
+        });
         List<Log> logs = new ArrayList<>();
         for (LedPartition source : sources) {
             Long start = starts.get(source.partition());
