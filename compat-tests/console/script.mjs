@@ -238,7 +238,7 @@ await check('the offsets of a group are shown while a partition has no leader', 
 
 await check('the offsets of a group are hidden from a user who may not see its topics', async () => {
   const { show } = await open(503)
-  const text = show("group('readers')", { ...group, positions: [] })
+  const text = show("group('readers')", { ...group, positions: [], offsetsHidden: true })
   match(text, /Partitions hidden/)
   doesNotMatch(text, /Committed/)
 })
