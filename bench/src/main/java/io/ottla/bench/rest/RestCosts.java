@@ -1,9 +1,7 @@
 package io.ottla.bench.rest;
 
 import io.ottla.bench.proc.ProcessUsage;
-import io.ottla.bench.startup.Launcher;
 import io.ottla.broker.node.TemporaryFolders;
-import io.ottla.compat.Installation;
 import io.ottla.compat.process.NodeSecurity;
 import io.ottla.compat.process.OttlaProcess;
 import io.ottla.compat.process.Target;
@@ -53,7 +51,6 @@ public final class RestCosts implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
-        new Launcher(Installation.ottlaHome()).prepare();
         Path folder = Files.createTempDirectory("ottla-bench");
         Path certificates = folder.resolve("certificates");
         NodeSecurity security =
