@@ -62,6 +62,7 @@ nav:
       - Everyday tasks: everyday.md
       - Declared topics and users: provisioning.md
       - Limits for teams: teams.md
+      - The bin: bin.md
       - Backups: backups.md
       - Tiered storage: tiered-storage.md
   - Secure it:

@@ -33,7 +33,8 @@ final class CommandCases {
                         kafkasTools(),
                         moves(),
                         TeamCases.all(),
-                        LetterCases.all())
+                        LetterCases.all(),
+                        BinCases.all())
                 .flatMap(List::stream)
                 .toList();
     }

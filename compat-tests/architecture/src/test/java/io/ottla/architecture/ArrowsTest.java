@@ -37,6 +37,7 @@ class ArrowsTest {
             "mirror",
             "status",
             "tier",
+            "bin",
             "rest",
             "schemas",
             "plugins",

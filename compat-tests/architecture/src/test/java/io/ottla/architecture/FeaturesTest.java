@@ -19,11 +19,21 @@ import org.junit.jupiter.params.provider.FieldSource;
 /** Checks the picture in {@code docs/architecture.md}: the core names no feature, and features keep apart. */
 class FeaturesTest {
     private static final List<String> FEATURES = List.of(
-            "console", "letters", "mirror", "monitoring", "plugins", "provision", "rest", "schemas", "status", "tier");
+            "bin",
+            "console",
+            "letters",
+            "mirror",
+            "monitoring",
+            "plugins",
+            "provision",
+            "rest",
+            "schemas",
+            "status",
+            "tier");
 
     /** The picture's arrows between features. */
     private static final Map<String, Set<String>> MAY_USE = Map.of(
-            "console", Set.of("letters", "mirror", "provision", "schemas", "status", "tier"),
+            "console", Set.of("bin", "letters", "mirror", "provision", "schemas", "status", "tier"),
             "rest", Set.of("schemas"),
             "monitoring", Set.of("status"));
 

@@ -6,6 +6,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.topic.RestoreField;
+import io.ottla.broker.bin.undelete.Undelete;
 import io.ottla.broker.mirror.transfer.TargetWriter;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Topics;
@@ -26,7 +27,9 @@ class OneWayToCarryTest {
 
     @Test
     void onlyTheWriterCreatesTopics() {
-        assertThat(callersOf(RestoreField.class, "requestFor")).containsExactly(WRITER);
+        // An undelete carries nothing to another cluster. Its topic keeps its brokers and their defaults.
+        assertThat(callersOf(RestoreField.class, "requestFor"))
+                .containsExactlyInAnyOrder(WRITER, Undelete.class.getName());
         assertThat(callersOf(Topics.class, "create.*"))
                 .filteredOn(name -> name.matches(FEATURES))
                 .containsExactly(WRITER);

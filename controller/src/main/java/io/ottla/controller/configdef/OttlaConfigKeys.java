@@ -2,6 +2,7 @@ package io.ottla.controller.configdef;
 
 import io.ottla.controller.image.ConfigResource;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The keys of topics and groups that Kafka lacks. They are internal, so DescribeConfigs shows them only where they are set. */
@@ -23,6 +24,12 @@ public final class OttlaConfigKeys {
 
     /** Of a topic, a boolean: whether DeleteTopics and DeleteRecords are refused. */
     public static final String DELETION_PROTECTION = "ottla.deletion.protection.enabled";
+
+    /** A key of brokers: how long deleted records stay in the bin. Without it, there is no bin. */
+    public static final String BIN_RETENTION_MS = "ottla.bin.retention.ms";
+
+    /** Of a topic, a boolean: whether its deleted records go to the bin. */
+    public static final String BIN_ENABLE = "ottla.bin.enable";
 
     /**
      * Of a topic, a boolean: whether {@code acks=all} waits for the leader's fsync. Brokers have its default under the
@@ -63,6 +70,11 @@ public final class OttlaConfigKeys {
                 || !topic.text(VALUE_VALIDATION).equals(NO_VALIDATION);
     }
 
+    /** Tells if a broker with these keys has a bin. */
+    public static boolean hasBin(Map<String, String> given) {
+        return !given.getOrDefault(BIN_RETENTION_MS, "0").strip().matches("0+");
+    }
+
     /** Returns the keys that users set by hand on such a resource. Those of mirrors have their own command. */
     public static List<ConfigKey> setByUsers(ConfigResource.Type type) {
         if (type == ConfigResource.Type.TOPIC) {
@@ -77,6 +89,7 @@ public final class OttlaConfigKeys {
         return new ConfigKey[] {
             duration(DELIVERY_DELAY_MS, ConfigType.LONG, 0L),
             key(DELETION_PROTECTION, ConfigType.BOOLEAN, false, ConfigRule.ANY),
+            key(BIN_ENABLE, ConfigType.BOOLEAN, true, ConfigRule.ANY),
             key(ACKS_ALL_FLUSH, ConfigType.BOOLEAN, false, ConfigRule.ANY),
             validation(KEY_VALIDATION),
             validation(VALUE_VALIDATION),

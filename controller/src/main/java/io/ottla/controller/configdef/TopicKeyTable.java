@@ -27,7 +27,7 @@ public enum TopicKeyTable {
             preallocate file.delete.delay.ms min.cleanable.dirty.ratio max.decompressed.message.bytes compression.type
             compression.gzip.level compression.lz4.level compression.zstd.level errors.deadletterqueue.group.enable
             ottla.delivery.delay.ms ottla.deletion.protection.enabled ottla.key.schema.validation
-            ottla.value.schema.validation ottla.acks.all.flush.enable"""),
+            ottla.value.schema.validation ottla.acks.all.flush.enable ottla.bin.enable"""),
     /** Running moves and mirrors set these. */
     OF_TOOLS(STAYS, STAYS, STAYS, """
             leader.replication.throttled.replicas follower.replication.throttled.replicas ottla.mirror.source

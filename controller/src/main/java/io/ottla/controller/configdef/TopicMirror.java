@@ -33,6 +33,12 @@ public record TopicMirror(Source source, State state, Map<Integer, String> stopp
     /** The source of a topic that {@code ottla backup restore} feeds. Names in the settings are in lower case. */
     public static final String BACKUP = "BACKUP";
 
+    /** The source of a deleted topic that comes back from the bin. Its {@code clusterId} is the former name. */
+    public static final String BIN = "BIN";
+
+    /** Like {@link #BIN}, for the old records of a topic that still exists. */
+    public static final String BIN_OLD_RECORDS = "BIN-OLD";
+
     private static final Pattern STOPPED = Pattern.compile("(\\d{1,9}):([a-z]+)");
 
     /** The steps from a read-only copy to an ordinary topic. */
@@ -78,6 +84,10 @@ public record TopicMirror(Source source, State state, Map<Integer, String> stopp
                     Long.parseLong(parts.group(3)),
                     Uuid.parse(parts.group(4)),
                     parts.group(5)));
+        }
+
+        public boolean isBin() {
+            return name.equals(BIN) || name.equals(BIN_OLD_RECORDS);
         }
 
         /** The lowest leader epoch after the promotion. */
@@ -141,9 +151,9 @@ public record TopicMirror(Source source, State state, Map<Integer, String> stopp
         return state == State.REVERSING;
     }
 
-    /** True if the records come from a backup. The source's {@code createdMs} is then the time of the point. */
+    /** True if the records come from a backup or the bin. The source's {@code createdMs} is then the time of the point, or of the deletion. */
     public boolean isRestore() {
-        return source.name().equals(BACKUP);
+        return source.name().equals(BACKUP) || source.isBin();
     }
 
     public boolean isUnfinishedRestore() {

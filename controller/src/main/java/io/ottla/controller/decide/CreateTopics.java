@@ -193,7 +193,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, Optional
         if (badConfigs.isPresent()) {
             return new Failed(topic.name(), badConfigs.get());
         }
-        return switch (TopicLayout.of(topic, input)) {
+        return switch (origin.isPresent() ? TopicLayout.ofRestored(topic, input) : TopicLayout.of(topic, input)) {
             case TopicLayout.Refused refused -> new Failed(topic.name(), refused.error());
             case TopicLayout.Planned planned -> {
                 short replicas = (short) planned.partitions().get(0).replicas().size();

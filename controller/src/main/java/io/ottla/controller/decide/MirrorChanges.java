@@ -22,9 +22,11 @@ final class MirrorChanges {
     /** A mirror needs an origin, and so the right to alter the cluster: it reads with the brokers' login at the source. */
     static Optional<ApiError> refusalOfNew(CreateTopics.NewTopic topic, Optional<RestoreTopic.Origin> origin) {
         boolean isValid = origin.isPresent()
-                && origin.get().nextProducerId() >= TopicMirror.PRODUCER_ID_MIN
                 && !topic.name().startsWith("__")
                 && TopicMirror.of(topic.configs())
+                        // The records in the bin have this cluster's own producer ids.
+                        .filter(mirror ->
+                                mirror.source().isBin() || origin.get().nextProducerId() >= TopicMirror.PRODUCER_ID_MIN)
                         .filter(mirror -> !mirror.isPromoted()
                                 && mirror.source().firstEpoch() == origin.get().leaderEpoch())
                         .isPresent();

@@ -48,7 +48,7 @@ public record RestoreTopic(CreateTopics.NewTopic topic, Origin origin, boolean v
         if (input.image().topics().topic(origin.id()) != null) {
             return Decision.reject(ErrorCode.TOPIC_ALREADY_EXISTS, "A topic with the id " + origin.id() + " exists.");
         }
-        if (topic.partitions() > PARTITIONS_MAX) {
+        if (Math.max(topic.partitions(), topic.assignments().size()) > PARTITIONS_MAX) {
             return Decision.reject(
                     ErrorCode.POLICY_VIOLATION,
                     "A topic from another cluster may have up to " + PARTITIONS_MAX + " partitions.");

@@ -46,6 +46,26 @@ sealed interface TopicLayout {
         return topic.assignments().isEmpty() ? placed(topic, input) : assigned(topic, input);
     }
 
+    /**
+     * Like {@link #of}, but assignments name the brokers whose bins have the records, the best copy first. Only that copy is
+     * in sync. The others follow it.
+     */
+    static TopicLayout ofRestored(CreateTopics.NewTopic topic, DecisionInput input) {
+        TopicLayout layout = of(topic, input);
+        if (topic.assignments().isEmpty() || !(layout instanceof Planned planned)) {
+            return layout;
+        }
+        List<PartitionRegistration> partitions = new ArrayList<>();
+        for (PartitionRegistration each : planned.partitions()) {
+            int best = each.replicas().get(0);
+            if (each.leader() != best) {
+                return refuse(ErrorCode.BROKER_NOT_AVAILABLE, "Broker " + best + " has the records, and is down.");
+            }
+            partitions.add(PartitionRegistration.created(each.replicas(), each.directories(), ReplicaList.of(best)));
+        }
+        return new Planned(partitions);
+    }
+
     private static TopicLayout placed(CreateTopics.NewTopic topic, DecisionInput input) {
         if (topic.replicationFactor() < CreateTopics.DEFAULT || topic.replicationFactor() == 0) {
             return refuse(

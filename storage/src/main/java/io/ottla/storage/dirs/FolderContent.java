@@ -4,7 +4,6 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.journal.JournalFolder;
-import io.ottla.storage.log.LogCheckpoint;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
@@ -178,20 +177,7 @@ record FolderContent(
     }
 
     private FoundPartition found(TopicPartition partition) {
-        LogCheckpoint checkpoint = LogCheckpoint.NONE
-                .withLogStartOffset(
-                        offset(OffsetCheckpoint.LOG_START_OFFSET, partition).orElse(0))
-                .withRecoveryPoint(
-                        offset(OffsetCheckpoint.RECOVERY_POINT, partition).orElse(0))
-                .withCleanedOffset(offset(OffsetCheckpoint.CLEANER, partition));
-        return new FoundPartition(
-                partition,
-                dir,
-                folderOf(dir, partition),
-                topicIds.get(partition),
-                checkpoint,
-                offset(OffsetCheckpoint.HIGH_WATERMARK, partition).orElse(0),
-                offset(OffsetCheckpoint.LOG_START_OFFSET, partition).isPresent());
+        return FoundPartition.of(partition, dir, topicIds.get(partition), checkpoint -> offset(checkpoint, partition));
     }
 
     private OptionalLong offset(OffsetCheckpoint checkpoint, TopicPartition partition) {

@@ -14,6 +14,8 @@ import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.wire.io.Uuid;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +37,24 @@ public record FoundPartition(
     private static final Logger LOG = LoggerFactory.getLogger(FoundPartition.class);
     /** The id is stored as text. One damaged character changes at most this number of bits. */
     private static final int BITS_PER_CHARACTER = 6;
+
+    /** @param offsets finds the log's entry in a checkpoint */
+    static FoundPartition of(
+            TopicPartition partition,
+            LogDir dir,
+            Optional<Uuid> topicId,
+            Function<OffsetCheckpoint, OptionalLong> offsets) {
+        OptionalLong logStartOffset = offsets.apply(OffsetCheckpoint.LOG_START_OFFSET);
+        LogCheckpoint checkpoint = LogCheckpoint.NONE
+                .withLogStartOffset(logStartOffset.orElse(0))
+                .withRecoveryPoint(
+                        offsets.apply(OffsetCheckpoint.RECOVERY_POINT).orElse(0))
+                .withCleanedOffset(offsets.apply(OffsetCheckpoint.CLEANER));
+        long highWatermark = offsets.apply(OffsetCheckpoint.HIGH_WATERMARK).orElse(0);
+        Path folder = FolderContent.folderOf(dir, partition);
+        return new FoundPartition(
+                partition, dir, folder, topicId, checkpoint, highWatermark, logStartOffset.isPresent());
+    }
 
     /**
      * Tells if the log belongs to the topic with this id. The caller has found the topic by its name. The answer is yes

@@ -263,6 +263,34 @@ public final class LogDirs implements AutoCloseable {
         return placement.dirOf(partition);
     }
 
+    /** The log of a partition, with the offsets that were last {@linkplain #note noted} for it. */
+    public Optional<FoundPartition> logOf(TopicPartition partition, Uuid topicId) {
+        return dirOf(partition)
+                .map(dir -> FoundPartition.of(
+                        partition, dir, Optional.of(topicId), checkpoint -> placement.offset(checkpoint, partition)));
+    }
+
+    /** Registers a log that is about to get its folder. */
+    void place(FoundPartition log) {
+        TopicPartition partition = log.partition();
+        log.dir().checkPresent();
+        removal.forceAllBut(log.dir());
+        placement.put(partition, log.dir());
+        choice.forget(partition);
+        placement.note(
+                OffsetCheckpoint.LOG_START_OFFSET, partition, log.checkpoint().logStartOffset());
+        placement.note(
+                OffsetCheckpoint.RECOVERY_POINT, partition, log.checkpoint().recoveryPoint());
+        placement.note(OffsetCheckpoint.HIGH_WATERMARK, partition, log.highWatermark());
+        log.checkpoint()
+                .cleanedOffset()
+                .ifPresent(offset -> placement.note(OffsetCheckpoint.CLEANER, partition, offset));
+    }
+
+    void unplace(TopicPartition partition) {
+        placement.remove(partition);
+    }
+
     /** True if file names that differ only in case are the same in any of the folders. Any thread may call this. */
     public boolean ignoreCase() {
         return ignoreCase;

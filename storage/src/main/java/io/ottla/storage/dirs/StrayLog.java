@@ -11,12 +11,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** A log in a folder whose name ends in {@code -stray}. A node never opens it, so its methods need no lock. */
+/** A log in a folder whose name ends in {@code -stray} or {@code -delete}. A node never opens it, so its methods need no lock. */
 public record StrayLog(Disk disk, Path folder) {
 
     /** The id of the topic that the log belonged to. */
     public Optional<Uuid> topicId() throws IOException {
         return PartitionMetadata.read(disk, folder);
+    }
+
+    /** Writes the topic's id, and forces it to disk. */
+    public void noteTopic(Uuid topicId) throws IOException {
+        PartitionMetadata.write(disk, folder, topicId);
+        PartitionMetadata.force(disk, folder);
     }
 
     /** Deletes the topic's id. After an adoption, the next start gives the log that of its new topic. */
@@ -64,7 +70,7 @@ public record StrayLog(Disk disk, Path folder) {
         disk.forceDirectory(folder.getParent());
     }
 
-    private List<SegmentFileName> segments() throws IOException {
+    public List<SegmentFileName> segments() throws IOException {
         return disk.list(folder).stream()
                 .flatMap(name -> SegmentFileName.parse(name).stream())
                 .filter(name -> name.kind() == SegmentFileName.Kind.LOG)

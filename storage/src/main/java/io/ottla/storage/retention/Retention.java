@@ -15,6 +15,15 @@ public record Retention(long retentionMs, long retentionBytes) {
     /** Deletes only what lies before the log's start. */
     public static final Retention FOREVER = new Retention(-1, -1);
 
+    /** The retention that keeps whatever this one or the other keeps. */
+    public Retention orLonger(Retention other) {
+        return new Retention(longer(retentionMs, other.retentionMs), longer(retentionBytes, other.retentionBytes));
+    }
+
+    private static long longer(long one, long other) {
+        return one < 0 || other < 0 ? -1 : Math.max(one, other);
+    }
+
     /** A segment of the log. */
     public interface Segment {
         long baseOffset();

@@ -143,6 +143,10 @@ public final class PrivateTags {
     @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
     public static final int TEAMS = 15_120;
 
+    /** Asks a broker about its bin, and takes the steps of an undelete. */
+    @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
+    public static final int BIN = 15_160;
+
     /** Asks a broker for the traffic of its partitions, and for the leaders that it has for the sake of even traffic. */
     @CarriedBy({
         DescribeLogDirsRequest.class,

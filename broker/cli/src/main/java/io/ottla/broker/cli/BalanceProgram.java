@@ -2,6 +2,7 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.api.sign.Sign;
 import io.ottla.broker.api.sign.SignsField;
+import io.ottla.broker.bin.undelete.Erasure;
 import io.ottla.broker.cli.balance.Balancer;
 import io.ottla.broker.cli.balance.Goal;
 import io.ottla.broker.cli.balance.Plan;
@@ -110,13 +111,16 @@ final class BalanceProgram extends ClientCommand {
                     parsed.value(KEEP_FREE).map(Long::valueOf).orElse(ClusterAdmin.KEEP_FREE_PERCENT));
             Balancer balancer = new Balancer(cluster, ClientClock.REAL, this::say, output.progressBar());
             try {
-                Plan plan = parsed.has(APPLY) && !parsed.has(DRY_RUN)
-                        ? balancer.apply(goal, parsed.value(THROTTLE))
-                        : balancer.show(goal);
+                boolean applies = parsed.has(APPLY) && !parsed.has(DRY_RUN);
+                Plan plan = applies ? balancer.apply(goal, parsed.value(THROTTLE)) : balancer.show(goal);
                 boolean hasRecordsLeft = false;
                 if (goal instanceof Goal.Drain drain) {
                     for (int id : drain.brokersIn(plan.before().layout())) {
-                        hasRecordsLeft |= cluster.running().containsKey(id) && findSavedRecords(connections, id);
+                        if (cluster.running().containsKey(id)) {
+                            hasRecordsLeft |= findSavedRecords(connections, id);
+                            hasRecordsLeft |=
+                                    applies && plan.state() == Plan.State.DONE && !awaitErasure(connections, id);
+                        }
                     }
                 }
                 output.json(plan::toJson);
@@ -124,6 +128,17 @@ final class BalanceProgram extends ClientCommand {
             } catch (BalanceException | IOException e) {
                 return fail(ExitCode.FAILED, String.valueOf(e.getMessage()));
             }
+        }
+    }
+
+    /** Returns true once the moved replicas have left a broker's disks. */
+    private boolean awaitErasure(BrokerCalls brokers, int brokerId) throws InterruptedException {
+        try {
+            new Erasure(brokers, ClientClock.REAL, brokerId).await().ifPresent(this::say);
+            return true;
+        } catch (IOException e) {
+            complain("the drained records may still be on the disks of broker " + brokerId + ": " + e.getMessage());
+            return false;
         }
     }
 

@@ -1,9 +1,11 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.bin.undelete.Wish;
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.listing.TopicListing;
 import io.ottla.broker.cli.listing.TopicOffsets;
 import io.ottla.broker.cli.listing.TopicTables;
+import io.ottla.broker.cli.manage.BinChanges;
 import io.ottla.broker.cli.manage.TopicChanges;
 import io.ottla.broker.cli.manage.TopicEmptyings;
 import io.ottla.broker.peer.client.ClientClock;
@@ -24,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The commands {@code ottla topics create}, {@code alter}, {@code empty}, {@code delete}, {@code list} and {@code describe}. */
 final class TopicStepsProgram extends ShortForm {
@@ -38,6 +41,10 @@ final class TopicStepsProgram extends ShortForm {
             "--if-not-exists", "Accepts a topic that exists, if it has the given partitions, replicas and settings.");
     private static final Option<List<String>> UNSET =
             Option.text("--unset", "KEY", "Returns a setting to its default.").commaSeparated();
+    private static final Option<Boolean> SKIP_BIN =
+            Option.flag("--skip-bin", "Keeps nothing in the bin, so that the records are erased.");
+    private static final Option<String> AS =
+            Option.text("--as", "NAME", "The new name. By default the former one, or NAME-restored if that is taken.");
     private static final Option<Boolean> INTERNAL =
             Option.flag("--internal", "Also lists the topics of the coordinators.");
 
@@ -67,8 +74,15 @@ final class TopicStepsProgram extends ShortForm {
                 .with(PARTITIONS.describedAs("The new number of partitions, in all."), UNSET, DRY_RUN)
                 .with(force("Also makes a change that deletes records, moves keys or weakens a guarantee."));
         Usage delete = step("Deletes topics. A name is never a pattern.")
-                .with(NAMES, force("Also deletes a topic that has records."));
-        return steps("Creates, alters, empties, deletes, lists and describes topics.")
+                .with(NAMES, SKIP_BIN, force("Also deletes a topic that has records."));
+        Usage undelete = client(
+                        "Brings a deleted topic back from the bin, with its settings and the offsets of its groups. So it"
+                                + " does for the records that a lower retention or an emptying has deleted.",
+                        "Example: ottla topics undelete orders")
+                .with(Option.words(
+                        "NAME [KEY=VALUE...]", "The former name, and settings that replace the former ones."))
+                .with(AS, BinProgram.ID, DRY_RUN, force("Also goes on if some records cannot come back."));
+        return steps("Creates, alters, empties, deletes, undeletes, lists and describes topics.")
                 .step("create", create)
                 .step("alter", alter)
                 .step(
@@ -76,6 +90,7 @@ final class TopicStepsProgram extends ShortForm {
                         step("Deletes all records of topics. Their settings, and the offsets of groups, stay.")
                                 .with(NAMES, DRY_RUN, force("Also empties a topic that has records.")))
                 .step("delete", delete)
+                .step("undelete", undelete)
                 .step(
                         "list",
                         step("Lists the topics, with the state of their replicas.")
@@ -98,8 +113,11 @@ final class TopicStepsProgram extends ShortForm {
             case "delete" -> {
                 List<String> names = names(parsed, parsed.words());
                 yield change(
-                        parsed, (client, outcome) -> new TopicChanges(client, ClientClock.REAL, outcome).delete(names));
+                        parsed,
+                        (client, outcome) -> new TopicChanges(client, ClientClock.REAL, outcome)
+                                .delete(names, parsed.has(SKIP_BIN)));
             }
+            case "undelete" -> undelete(parsed);
             case "describe" -> describe(parsed, names(parsed, parsed.words()));
             default -> list(parsed);
         };
@@ -145,6 +163,20 @@ final class TopicStepsProgram extends ShortForm {
                 parsed,
                 (client, outcome) -> new TopicChanges(client, ClientClock.REAL, outcome)
                         .alter(names, partitions, words.settings(), unset));
+    }
+
+    private int undelete(Arguments parsed) throws InterruptedException {
+        TopicWords words = TopicWords.of(parsed);
+        parsed.require(words.names().size() == 1, "name exactly one topic");
+        List<String> names = names(
+                parsed,
+                Stream.concat(words.names().stream(), parsed.value(AS).stream()).toList());
+        var wish = new Wish(names.getFirst(), parsed.value(BinProgram.ID), parsed.value(AS), words.settings());
+        return change(parsed, (client, outcome) -> {
+            BriefRetention.harms(words.bare())
+                    .forEach(harm -> outcome.harm(harm + ", and may lack a unit, as in 7d or 10GB"));
+            new BinChanges(client, ClientClock.REAL, outcome).undelete(wish, this::say);
+        });
     }
 
     private int list(Arguments parsed) throws IOException {

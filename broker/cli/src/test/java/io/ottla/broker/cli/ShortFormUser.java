@@ -27,6 +27,7 @@ record ShortFormUser(List<String> connection) {
                     case "topics" -> new TopicStepsProgram(out, err);
                     case "groups" -> new GroupStepsProgram(out, err);
                     case "__guard" -> new GuardProgram(out, err);
+                    case "bin" -> new BinProgram(out, err);
                     case "teams" -> new TeamsProgram(out, err);
                     case "dead-letters" -> new DeadLettersProgram(out, err);
                     case "acls" -> new AclsProgram(out, err);

@@ -11,6 +11,7 @@ import io.ottla.broker.control.membership.RegisteredDirs;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.runtime.Coordinators;
+import io.ottla.broker.coordinator.transaction.TransactionCoordinators;
 import io.ottla.broker.data.append.BatchSender;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.share.SharePartitions;
@@ -41,6 +42,7 @@ final class BrokerRole implements Broker {
     private final MembershipWiring membership;
     private final PartitionWiring partitions;
     private final GroupWiring groups;
+    private final TransactionWiring transactions;
     private final ReplicationWiring replication;
     private final ClockWiring clock;
     private final TrafficWiring traffic;
@@ -76,7 +78,7 @@ final class BrokerRole implements Broker {
         }
         shareStates = new ShareStateWiring(node, service, replication);
         groups = new GroupWiring(node, service, shareStates);
-        var transactions =
+        transactions =
                 new TransactionWiring(node, network.shards(), service, groups, replication.others(), membership::epoch);
         traffic = new TrafficWiring(node, network.shards(), service, transactions.guards());
         deadLetters = new DeadLetterWiring(node, service, replication);
@@ -199,6 +201,11 @@ final class BrokerRole implements Broker {
     @Override
     public Coordinators<GroupCommand, GroupEvent, ApiMessage> groups() {
         return groups.coordinators();
+    }
+
+    @Override
+    public TransactionCoordinators transactions() {
+        return transactions.parts().coordinators();
     }
 
     @Override

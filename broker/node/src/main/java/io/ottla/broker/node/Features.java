@@ -1,5 +1,6 @@
 package io.ottla.broker.node;
 
+import io.ottla.broker.bin.wiring.BinFeature;
 import io.ottla.broker.console.wiring.ConsoleFeature;
 import io.ottla.broker.mirror.wiring.MirrorFeature;
 import io.ottla.broker.monitoring.wiring.MonitoringFeature;
@@ -24,6 +25,7 @@ final class Features {
         features.add(new PluginsFeature());
         features.add(new StatusFeature());
         features.add(new TierFeature());
+        features.add(new BinFeature());
         features.add(new SchemasFeature());
         features.add(new RestFeature());
         features.add(new MirrorFeature());

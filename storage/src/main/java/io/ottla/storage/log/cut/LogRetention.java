@@ -250,9 +250,31 @@ public final class LogRetention {
         int count = wanted == segments.count() && !appender.rollAtEnd(nowMs) ? wanted - 1 : wanted;
         if (count > 0) {
             truncation.startAt(segments.get(count).baseOffset());
+        }
+        Optional<Binning> binning = dueBinning(nowMs);
+        if (binning.isPresent()) {
+            if (count > 0) {
+                truncation.binFirst(count, binning.get(), nowMs);
+            }
+            binning.get().end(nowMs);
+        } else if (count > 0) {
             truncation.deleteFirst(count, nowMs);
         }
+        if (!hasSegmentBeforeStart()) {
+            offsets.settleStart(offsets.logStartOffset());
+        }
         return count;
+    }
+
+    /** True if the next step would keep records for the bin. */
+    public boolean hasRecordsForBin(long nowMs) {
+        return !usesBucket()
+                && guard.runRepeatable(DOING, () -> dueBinning(nowMs).isPresent());
+    }
+
+    private Optional<Binning> dueBinning(long nowMs) throws IOException {
+        Optional<Binning> binning = log.environment().bin().map(bin -> new Binning(log, bin));
+        return binning.isPresent() && binning.get().isDue(nowMs) ? binning : Optional.empty();
     }
 
     /**

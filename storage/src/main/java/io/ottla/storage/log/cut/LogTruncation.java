@@ -50,6 +50,16 @@ public final class LogTruncation implements LogGuard.Undo {
         log.health().keepWithin(offsets.localStartOffset(), offsets.logEndOffset());
     }
 
+    /** Like {@link #deleteFirst}, but the records stay on disk. */
+    void binFirst(int count, Binning binning, long nowMs) throws IOException {
+        List<LogSegment> removed = segments.removeFirst(count);
+        log.unflushed().noteLogChanged();
+        log.segmentList().beforeDeletion();
+        binning.keep(removed, nowMs);
+        markDeleted(removed, nowMs);
+        log.health().keepWithin(offsets.localStartOffset(), offsets.logEndOffset());
+    }
+
     /** Moves the log's start forward to {@code offset}. The next retention deletes the segments before it. */
     public void startAt(long offset) {
         if (offset <= offsets.logStartOffset()) {

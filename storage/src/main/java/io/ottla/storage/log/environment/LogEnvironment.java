@@ -35,6 +35,7 @@ public final class LogEnvironment {
     private final Map<Path, SpaceGauge> gauges = new HashMap<>();
 
     private Function<Path, Optional<Journal>> journals = logDir -> Optional.empty();
+    private Optional<SegmentBin> bin = Optional.empty();
     private DiskJobs jobs;
     private Writebacks writebacks = (partition, range) -> {};
     private long dirtyBytesMax;
@@ -183,7 +184,20 @@ public final class LogEnvironment {
         preloads.accept(pages);
     }
 
+    /** Call this before the first log opens. */
+    public void useBin(SegmentBin given) {
+        bin = Optional.of(given);
+    }
+
+    public Optional<SegmentBin> bin() {
+        return bin;
+    }
+
     public SpaceGauge gaugeOf(Path logDir) {
-        return gauges.computeIfAbsent(logDir, folder -> new SpaceGauge(disk(), folder, reserve));
+        return gauges.computeIfAbsent(logDir, folder -> {
+            SpaceGauge gauge = new SpaceGauge(disk(), folder, reserve);
+            bin.ifPresent(given -> gauge.tell(given::noteSpace));
+            return gauge;
+        });
     }
 }

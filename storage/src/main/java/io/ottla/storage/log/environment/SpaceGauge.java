@@ -4,6 +4,7 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.SpaceReserve;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +41,7 @@ public final class SpaceGauge {
 
     private long trustedUntilMs = Long.MIN_VALUE;
     private boolean isShort;
+    private Consumer<Disk.Space> readings = _ -> {};
 
     /** The free space above the reserve when it was last read. */
     private long freeBytes;
@@ -50,6 +52,11 @@ public final class SpaceGauge {
         this.disk = disk;
         this.folder = folder;
         this.reserve = reserve;
+    }
+
+    /** Passes each reading of the free space on. */
+    void tell(Consumer<Disk.Space> listener) {
+        readings = listener;
     }
 
     /** True if {@code bytes} more may be written. The gauge counts them as written, so the caller must write them. */
@@ -124,6 +131,7 @@ public final class SpaceGauge {
 
     private void measure(long bytes, long nowMs) {
         Disk.Space space = space();
+        readings.accept(space);
         long reserved = reserve.bytesOf(space.totalBytes());
         long free = space.usableBytes() - (isShort ? reserved + reserved / 4 : reserved);
         boolean wasShort = isShort;

@@ -1,6 +1,7 @@
 package io.ottla.storage.log.recovery;
 
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.log.BinnedSegment;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.CutRecords;
 import io.ottla.storage.segment.FilePool;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * may have left files there:
  *
  * <ul>
- *   <li>{@code .deleted} files are deleted.
+ *   <li>{@code .deleted} files are deleted, except for each {@link BinnedSegment}.
  *   <li>{@code .cleaned} files belong to an unfinished compaction and are deleted.
  *   <li>{@code .swap} files are deleted if a {@code .cleaned} file has the same or a lower offset. The compaction was
  *       then interrupted while it renamed {@code .cleaned} files to {@code .swap}. The old segments are still complete.
@@ -44,7 +45,11 @@ final class LeftoverFiles {
     private final List<SegmentFileName> orphans = new ArrayList<>();
 
     /** @param orphans the index files that tell of a loss. The caller deletes them once it has noted the loss */
-    record Remains(List<SegmentFileName> names, List<CutFile> cutFiles, List<SegmentFileName> orphans) {}
+    record Remains(
+            List<SegmentFileName> names,
+            List<CutFile> cutFiles,
+            List<BinnedSegment> binned,
+            List<SegmentFileName> orphans) {}
 
     /** @param isListed true if the folder's segments are those of a complete list */
     LeftoverFiles(Disk disk, Path folder, boolean isListed) {
@@ -58,9 +63,10 @@ final class LeftoverFiles {
         List<CutFile> cutFiles = new ArrayList<>();
         List<String> names = new ArrayList<>();
         List<String> deleted = new ArrayList<>();
+        List<BinnedSegment> binned = new ArrayList<>();
         for (String name : all) {
             if (name.endsWith(".deleted") && !name.endsWith(QUORUM_SNAPSHOT_DELETED)) {
-                deleted.add(name);
+                BinnedSegment.parse(name).ifPresentOrElse(binned::add, () -> deleted.add(name));
             } else if (name.contains(CutRecords.MARK)) {
                 CutFile.parse(name).ifPresent(cutFiles::add);
             } else {
@@ -72,12 +78,21 @@ final class LeftoverFiles {
             clearReplacements(found);
             found = list();
         }
-        List<SegmentFileName> kept = withoutOrphans(found, new HashSet<>(deleted));
+        List<SegmentFileName> kept = withoutOrphans(found, removed(deleted, binned));
         // These go last. After another crash, index files without them would tell of a lost segment.
         for (String name : deleted) {
             disk.delete(folder.resolve(name));
         }
-        return new Remains(kept, List.copyOf(cutFiles), orphans);
+        return new Remains(kept, List.copyOf(cutFiles), List.copyOf(binned), orphans);
+    }
+
+    /** The names that the files would have, had the bin taken none of them. */
+    private static Set<String> removed(List<String> deleted, List<BinnedSegment> binned) {
+        Set<String> names = new HashSet<>(deleted);
+        binned.stream()
+                .filter(BinnedSegment::isWhole)
+                .forEach(file -> names.add(SegmentFileName.of(file.baseOffset(), Kind.LOG, Stage.DELETED)));
+        return names;
     }
 
     private void clearReplacements(List<SegmentFileName> found) throws IOException {

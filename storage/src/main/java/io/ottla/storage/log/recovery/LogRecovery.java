@@ -441,6 +441,7 @@ public final class LogRecovery {
                 segments.all().stream().map(LogSegment::facts).toList(),
                 producers.snapshotOffsets(),
                 folder.files().cutFiles(),
+                folder.files().binned(),
                 !repaired && !epochs.haveChanged() && producers.areStored(segments),
                 list,
                 MarkRecovery.recover(disk, folder, logEndOffset),

@@ -30,6 +30,9 @@ public final class LogOffsets {
     private long recoveryPoint;
     private long truncations;
 
+    /** The records before this offset were given to the bin, or were not wanted by it. */
+    private long settledStartOffset;
+
     private long tieredOffset = TIERED_OFFSET_UNKNOWN;
     private long heldOffset = NOTHING_HELD;
 
@@ -41,6 +44,7 @@ public final class LogOffsets {
         this.segments = segments;
         checkActiveSegmentBeginsBy(logEndOffset);
         long startOffset = checkpoint.logStartOffset();
+        settledStartOffset = startOffset;
         set(
                 startOffset,
                 Math.max(startOffset, segments.first().baseOffset()),
@@ -49,6 +53,14 @@ public final class LogOffsets {
     }
 
     /** The first offset that may be read, from the disk or from the bucket. */
+    public long settledStartOffset() {
+        return settledStartOffset;
+    }
+
+    public void settleStart(long offset) {
+        settledStartOffset = Math.max(settledStartOffset, offset);
+    }
+
     public long logStartOffset() {
         return logStartOffset;
     }

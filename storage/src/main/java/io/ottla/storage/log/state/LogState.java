@@ -10,6 +10,7 @@ import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 
@@ -53,6 +54,9 @@ public record LogState(
     public static LogState of(RecoveredLog found, LogConfig config, LogEnvironment environment) {
         RecoveredFiles files = found.files();
         LogFolder folder = new LogFolder(found.partition(), files.folder(), environment);
+        if (!files.binned().isEmpty()) {
+            handToBin(files, folder, environment);
+        }
         LiveConfig liveConfig = new LiveConfig(config);
         LogHealth health = found.health();
         health.noteRebuild(files.marks()
@@ -62,6 +66,7 @@ public record LogState(
         found.producers().useArrivals(files.marks().arrivals());
         Segments segments = segmentsOf(files, folder, config, environment);
         LogOffsets offsets = new LogOffsets(segments, found.checkpoint(), found.logEndOffset());
+        files.binned().forEach(file -> offsets.settleStart(file.endOffset()));
         segments.countIn(environment.budget(), found.partition().topic());
         LogEpochs epochs = new LogEpochs(found.epochs(), !files.unchanged());
         Unflushed unflushed = new Unflushed(folder, epochs, files);
@@ -81,6 +86,17 @@ public record LogState(
                 new CutFiles(files.cutFiles()),
                 unflushed,
                 new ReadCache(environment, found.logEndOffset()));
+    }
+
+    /** The bin may have been turned off since it took the files. */
+    private static void handToBin(RecoveredFiles files, LogFolder folder, LogEnvironment environment) {
+        List<Path> paths =
+                files.binned().stream().map(file -> folder.resolve(file.name())).toList();
+        environment
+                .bin()
+                .ifPresentOrElse(
+                        bin -> bin.noteSegments(folder.partition()),
+                        () -> folder.deleteLater(paths, files.recoveredMs(), 0));
     }
 
     private static Segments segmentsOf(

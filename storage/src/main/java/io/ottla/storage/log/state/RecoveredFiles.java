@@ -1,5 +1,6 @@
 package io.ottla.storage.log.state;
 
+import io.ottla.storage.log.BinnedSegment;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.segment.SegmentFacts;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ public record RecoveredFiles(
         List<SegmentFacts> segments,
         List<Long> snapshots,
         List<CutFile> cutFiles,
+        List<BinnedSegment> binned,
         boolean unchanged,
         Optional<SegmentList> list,
         StoredMarks marks,
@@ -32,6 +34,6 @@ public record RecoveredFiles(
      * the files. So {@code unchanged} is false, and the next clean stop writes the epochs and producers.
      */
     RecoveredFiles movedTo(Path newFolder) {
-        return new RecoveredFiles(newFolder, segments, snapshots, cutFiles, false, list, marks, recoveredMs);
+        return new RecoveredFiles(newFolder, segments, snapshots, cutFiles, binned, false, list, marks, recoveredMs);
     }
 }

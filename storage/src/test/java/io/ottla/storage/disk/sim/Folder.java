@@ -79,8 +79,20 @@ final class Folder {
         change(List.of(new Change(name, Optional.empty())));
     }
 
-    void rename(String from, String to) {
-        change(List.of(new Change(to, find(from)), new Change(from, Optional.empty())));
+    /**
+     * A rename into another folder reaches the disk at once, with all earlier changes of both. On a file system with a
+     * journal, a power failure could also undo it, but never half of it.
+     */
+    void rename(String from, Folder target, String to) {
+        if (target == this) {
+            change(List.of(new Change(to, find(from)), new Change(from, Optional.empty())));
+            return;
+        }
+        Object node = find(from).orElseThrow();
+        remove(from);
+        target.put(to, node);
+        force();
+        target.force();
     }
 
     void force() {

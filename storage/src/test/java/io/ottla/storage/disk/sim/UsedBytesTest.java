@@ -29,7 +29,7 @@ class UsedBytesTest {
             case 0 -> folder.put(name, new Inode(0));
             case 1 -> folder.put(name, folder.emptyLikeThis());
             case 2 -> folder.remove(name);
-            case 3 -> folder.rename(name, anyName(random));
+            case 3 -> folder.rename(name, folder, anyName(random));
             default -> folder.force();
         }
         // The node may have lost its name, as an open file can.

@@ -82,9 +82,7 @@ final class Volume implements Disk {
         disk.checkWritable("rename", from);
         disk.checkWritable("rename", to);
         Folder folder = parent(from);
-        if (folder != parent(to)) {
-            throw new IOException("the simulated disk renames only within one folder: " + from + " to " + to);
-        }
+        Folder target = parent(to);
         if (find(from).isEmpty()) {
             throw new NoSuchFileException(from.toString());
         }
@@ -94,7 +92,7 @@ final class Volume implements Disk {
         if (platform == Platform.WINDOWS) {
             checkRenameOnWindows(from, to);
         }
-        disk.begin(Operation.RENAME, from, () -> folder.rename(name(from), name(to)));
+        disk.begin(Operation.RENAME, from, () -> folder.rename(name(from), target, name(to)));
     }
 
     @Override

@@ -50,6 +50,11 @@ public final class Outcome {
         table = Optional.of(rows);
     }
 
+    /** Like {@link #show(JsonObject, Table)}, without a table. */
+    void show(JsonObject details) {
+        fields = details;
+    }
+
     public Optional<Table> table() {
         return table;
     }

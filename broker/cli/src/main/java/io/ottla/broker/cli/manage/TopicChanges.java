@@ -177,19 +177,26 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
     }
 
     /** Deletes each topic by its id, so that a later topic of the same name stays. */
-    public void delete(List<String> names) throws IOException, InterruptedException {
+    public void delete(List<String> names, boolean skipsBin) throws IOException, InterruptedException {
         List<MetadataResponseTopic> topics = TopicListing.named(client, names);
         Confirmation confirmation = new Confirmation(client, clock, outcome);
         checkDeletion(topics);
         if (!outcome.isSuccess()) {
             return;
         }
+        BinChanges bin = new BinChanges(client, clock, outcome);
+        List<String> turnedOff = skipsBin ? bin.turnOffFor(names) : List.of();
         Set<Uuid> deleted = new HashSet<>();
         for (List<MetadataResponseTopic> some : Parts.ofAtMost(DELETIONS_OF_REQUEST_MAX, topics)) {
             if (outcome.isSuccess()) {
                 deleted.addAll(deleteAtOnce(some));
             }
         }
+        bin.turnOnFor(topics.stream()
+                .filter(topic -> !deleted.contains(topic.topicId()))
+                .map(MetadataResponseTopic::name)
+                .filter(turnedOff::contains)
+                .toList());
         confirmation.await(
                 "the deletion",
                 (broker, address) ->

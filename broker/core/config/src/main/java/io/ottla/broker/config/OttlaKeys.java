@@ -109,6 +109,7 @@ public final class OttlaKeys {
     private static final Set<String> ALL = Set.of(
             SafeDefaults.KEY,
             OttlaConfigKeys.ACKS_ALL_FLUSH,
+            OttlaConfigKeys.BIN_RETENTION_MS,
             JOURNAL_MAX_BYTES,
             SHARDS,
             ExpectedBrokers.KEY,

@@ -56,7 +56,10 @@ public final class SafeDefaults {
                 OttlaKeys.CLOCK_HOLD_MS,
                 "86400000",
                 "A single broker or a whole cluster that was off for long puts off deletions by age for up to a day, since its clock may be wrong"),
-
+        new Row(
+                "ottla.bin.retention.ms",
+                "86400000",
+                "A deleted topic, and the records that a lower retention or DeleteRecords removes, stay on disk for a day while there is room"),
         // Share groups
         new Row(
                 "ottla.group.share.auto.offset.reset",

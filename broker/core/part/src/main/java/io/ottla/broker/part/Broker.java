@@ -4,6 +4,7 @@ import io.ottla.broker.control.membership.Membership;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.runtime.Coordinators;
+import io.ottla.broker.coordinator.transaction.TransactionCoordinators;
 import io.ottla.broker.data.append.BatchSender;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.share.SharePartitions;
@@ -22,6 +23,8 @@ public interface Broker {
     Replication replication();
 
     Coordinators<GroupCommand, GroupEvent, ApiMessage> groups();
+
+    TransactionCoordinators transactions();
 
     /** The coordinators of the states of share groups, which are made at their first use. */
     ShareStates shareStates();

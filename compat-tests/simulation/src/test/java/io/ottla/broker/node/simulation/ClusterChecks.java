@@ -75,6 +75,7 @@ final class ClusterChecks {
         of(id).ifPresent(records -> records.assigned(now));
         // Brokers remove records from these topics, so their clients check them.
         if (id.topic().contains(BackupModel.RENAMED)
+                || id.topic().startsWith(BinnedTopic.NAME)
                 || List.of(
                                 KeyedWriter.TOPIC,
                                 SimulatedQueue.STATES,

@@ -86,6 +86,11 @@ final class SimulatedCommand implements BrokerCalls, ClientClock {
         firstPollMs = 1;
     }
 
+    /** Makes all brokers bootstrap servers. */
+    void knowAllBrokers() {
+        cluster.brokers().forEach(id -> known.add(new PeerAddress(ClusterPlan.HOST + id, ClusterPlan.BROKER_PORT)));
+    }
+
     SimulatedCommand withoutRightTo(ApiKey api) {
         forbidden = Optional.of(api);
         return this;
@@ -112,13 +117,17 @@ final class SimulatedCommand implements BrokerCalls, ClientClock {
             hasStalled = true;
             sleep(stallsMs.remove(call.api()));
         }
+        return send(brokerId, call.api(), call.api().versions().highest(), call.newest());
+    }
+
+    ApiMessage send(int brokerId, ApiKey api, int version, ApiMessage request) throws IOException {
         SimulatedProcess node = (brokerId == ANY ? known.stream() : Stream.ofNullable(running.get(brokerId)))
                 .flatMap(address -> cluster.running(cluster.portAt(address).address).stream())
                 .filter(SimulatedProcess::isServing)
                 .findFirst()
                 .orElseThrow(() -> new IOException("connection refused"));
         List<ApiMessage> answers = new ArrayList<>();
-        node.handle(call.api(), call.api().versions().highest(), call.newest(), answers::add);
+        node.handle(api, version, request, answers::add);
         for (int ms = firstPollMs; answers.isEmpty(); ms *= 2) {
             if (node.hasEnded() || ms > ClusterAdmin.ANSWER_TIMEOUT_MS) {
                 throw new IOException("no answer");

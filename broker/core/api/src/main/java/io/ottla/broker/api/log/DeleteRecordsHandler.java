@@ -59,7 +59,11 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                 Item::partition,
                 (partition, item, turn) -> {
                     DeletedRecords answer = delete(partition, item.offset(), item.actor());
-                    partitions.wiringOf(partition.name()).burst().touch(partition, turn);
+                    ShardWiring wiring = partitions.wiringOf(partition.name());
+                    if (answer.error() == ErrorCode.NONE) {
+                        wiring.retention().binDeleted(partition, turn);
+                    }
+                    wiring.burst().touch(partition, turn);
                     starts.note(partition);
                     return answer;
                 },

@@ -21,7 +21,8 @@ import java.util.Optional;
  *   28 partitions      int32
  * </pre>
  *
- * <p>The request itself asks for 0 partitions. So a controller that does not know the field refuses it.
+ * <p>The request itself asks for 0 partitions. So a controller that does not know the field refuses it. A request with
+ * assignments has one more byte in the field, since releases up to 1.4.0 would ignore them.
  */
 public record RestoreField(RestoreTopic.Origin origin, int partitions) {
 
@@ -29,7 +30,7 @@ public record RestoreField(RestoreTopic.Origin origin, int partitions) {
     private static final int BYTES = 32;
 
     public CreateTopicsRequest requestFor(CreatableTopic topic) {
-        ByteBuffer data = ByteBuffer.allocate(BYTES)
+        ByteBuffer data = ByteBuffer.allocate(bytesFor(topic))
                 .putLong(origin.id().mostSignificantBits())
                 .putLong(origin.id().leastSignificantBits())
                 .putInt(origin.leaderEpoch())
@@ -40,12 +41,16 @@ public record RestoreField(RestoreTopic.Origin origin, int partitions) {
                 .unknownTaggedFields(List.of(new RawTaggedField(TAG, data.array())));
     }
 
+    private static int bytesFor(CreatableTopic topic) {
+        return topic.assignments().isEmpty() ? BYTES : BYTES + 1;
+    }
+
     /** Empty for an ordinary request. */
     static Optional<RestoreField> in(CreateTopicsRequest request) {
         for (RawTaggedField field : request.unknownTaggedFields()) {
             if (field.tag() == TAG
-                    && field.data().length == BYTES
-                    && request.topics().size() == 1) {
+                    && request.topics().size() == 1
+                    && field.data().length == bytesFor(request.topics().getFirst())) {
                 ByteBuffer data = ByteBuffer.wrap(field.data());
                 Uuid id = new Uuid(data.getLong(), data.getLong());
                 return Optional.of(
@@ -57,7 +62,7 @@ public record RestoreField(RestoreTopic.Origin origin, int partitions) {
 
     RestoreTopic command(CreateTopics.NewTopic asked, boolean validateOnly) {
         var topic = new CreateTopics.NewTopic(
-                asked.name(), partitions, asked.replicationFactor(), List.of(), asked.configs());
+                asked.name(), partitions, asked.replicationFactor(), asked.assignments(), asked.configs());
         return new RestoreTopic(topic, origin, validateOnly);
     }
 }

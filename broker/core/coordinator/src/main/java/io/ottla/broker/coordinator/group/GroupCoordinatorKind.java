@@ -18,6 +18,7 @@ import io.ottla.broker.coordinator.runtime.EffectOrigin;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.security.audit.AuditLine;
 import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.storage.budget.Sender;
@@ -26,6 +27,7 @@ import io.ottla.wire.batch.Compression;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -56,12 +58,13 @@ public final class GroupCoordinatorKind implements CoordinatorKind<GroupCommand,
         this.configs = configs;
         this.random = random;
         this.effects = effects;
+        Map<String, String> given = configs.apply(ClusterImage.empty("")).given();
         this.offsets = new OffsetSettings(
                 settings.offsetMetadataLengthMax(),
                 settings.offsetsRetentionMs(),
                 settings.offsetsRetentionCheckIntervalMs(),
-                OffsetSettings.keepsIdleOffsets(
-                        configs.apply(ClusterImage.empty("")).given()));
+                OffsetSettings.keepsIdleOffsets(given),
+                OttlaConfigKeys.hasBin(given));
     }
 
     @Override
@@ -89,6 +92,7 @@ public final class GroupCoordinatorKind implements CoordinatorKind<GroupCommand,
             case GroupCommand.ClusterChanged change -> Optional.empty();
             case GroupCommand.ListFrom range -> Optional.empty();
             case GroupCommand.DropOffsets drop -> Optional.empty();
+            case GroupCommand.OffsetsOfTopic _, GroupCommand.ReturnOffsets _ -> Optional.empty();
         };
     }
 

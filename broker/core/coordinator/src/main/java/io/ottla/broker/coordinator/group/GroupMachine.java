@@ -8,6 +8,7 @@ import io.ottla.broker.coordinator.group.offset.OffsetCommitDecider;
 import io.ottla.broker.coordinator.group.offset.OffsetDeleteDecider;
 import io.ottla.broker.coordinator.group.offset.OffsetFetchDecider;
 import io.ottla.broker.coordinator.group.offset.OffsetRemoval;
+import io.ottla.broker.coordinator.group.offset.OffsetReturn;
 import io.ottla.broker.coordinator.group.offset.OffsetSettings;
 import io.ottla.broker.coordinator.group.offset.TransactionalCommitDecider;
 import io.ottla.broker.coordinator.group.part.CommitClaim;
@@ -104,8 +105,10 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
         this.settings = settings;
         this.offsets = groups.offsets();
         this.losses = new LossBook(offsets);
-        this.removal =
-                new OffsetRemoval(offsets, settings.keepsIdleOffsets() ? Long.MAX_VALUE : settings.retentionMs());
+        this.removal = new OffsetRemoval(
+                offsets,
+                settings.keepsIdleOffsets() ? Long.MAX_VALUE : settings.retentionMs(),
+                settings.notesFormerOffsets());
         this.idle = new IdleOffsets(groups, weights, settings.retentionMs());
     }
 
@@ -123,6 +126,9 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
                 CoordinatorDecision.<GroupEvent, ApiMessage>reply(
                                 removal.allOf(drop.groupId()), new OffsetDeleteResponse())
                         .divisible();
+            case GroupCommand.OffsetsOfTopic asked -> new OffsetReturn(offsets, surroundings.topics()).find(asked);
+            case GroupCommand.ReturnOffsets asked ->
+                new OffsetReturn(offsets, surroundings.topics()).store(asked, this::takesOffsets, nowMs);
             case GroupCommand.OfPart own -> groups.use(own.type()).decide(own, nowMs);
         };
     }
@@ -151,6 +157,12 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
                         .decideIfOwn(request, nowMs)
                         .orElseThrow();
         };
+    }
+
+    private boolean takesOffsets(String groupId) {
+        return groups.facts(groupId)
+                .filter(group -> group.type() == GroupType.SHARE)
+                .isEmpty();
     }
 
     private Optional<CoordinatorDecision<GroupEvent, ApiMessage>> askParts(

@@ -135,6 +135,10 @@ public final class Ledgers {
         }
     }
 
+    LogCondition conditionOf(Uuid topicId, int partition) {
+        return unsound.getOrDefault(new FolderLedger.Key(topicId, partition), LogCondition.SOUND);
+    }
+
     /** Forgets a log that was deleted. */
     void forget(Uuid topicId, int partition) {
         if (areKept) {

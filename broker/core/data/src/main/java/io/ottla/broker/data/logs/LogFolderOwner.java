@@ -4,6 +4,7 @@ import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Installation;
 import io.ottla.broker.data.partition.OpeningFailure;
+import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.partition.ShardWiring;
 import io.ottla.broker.data.partition.TopicSettings;
@@ -17,13 +18,16 @@ import io.ottla.storage.dirs.FoundPartition;
 import io.ottla.storage.dirs.FutureFolder;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
+import io.ottla.storage.dirs.OffsetCheckpoint;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.environment.PendingDeletions;
+import io.ottla.storage.log.partition.PartitionLog;
 import io.ottla.storage.log.state.RecoveredLog;
 import io.ottla.wire.io.Uuid;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -67,6 +71,9 @@ final class LogFolderOwner {
     private Set<TopicPartition> mayLieOffline = Set.of();
 
     private int waitingDeletions;
+
+    /** Set before the start. */
+    private volatile LogBin bin = LogBin.NONE;
 
     LogFolderOwner(
             LogDirs dirs,
@@ -112,6 +119,14 @@ final class LogFolderOwner {
                 return checkpoints;
             }
         });
+    }
+
+    void useBin(LogBin given) {
+        bin = given;
+    }
+
+    LogBin bin() {
+        return bin;
     }
 
     LogDirs dirs() {
@@ -166,15 +181,34 @@ final class LogFolderOwner {
         status.searchEnded();
         replaced.forEach(former -> ReplacedLogs.setAside(former, dirs, status::failed));
         if (!unknown.isEmpty()) {
-            new UnknownLogs(dirs, keeper, this::deleteLater, status::failed).remove(unknown, deletedTopics.get(), view);
+            new UnknownLogs(dirs, keeper, this::deleteLater, status::failed)
+                    .remove(unknown, deletedTopics.get(), bin, view);
         }
         try {
             dirs.leftovers(keeper.nowMs()).forEach(this::deleteLater);
         } catch (StorageFailure failure) {
             status.failed(failure);
         }
+        if (dirs.offline().isEmpty()) {
+            known.addAll(adoptAtStart(view));
+        }
         recovery.recoverAll(known, view);
         return unfinished;
+    }
+
+    /** These logs are recovered with the others, so that the broker does not register as one that has lost them. */
+    private List<FoundPartition> adoptAtStart(ClusterView view) {
+        List<FoundPartition> adopted = new ArrayList<>();
+        for (ClusterView.Hosted replica : bin == LogBin.NONE ? List.<ClusterView.Hosted>of() : view.hosted()) {
+            try {
+                if (dirs.dirOf(replica.name()).isEmpty()) {
+                    bin.adopt(replica.name(), view).ifPresent(adopted::add);
+                }
+            } catch (StorageFailure failure) {
+                LOG.debug("The creation of {} tries the bin again, and reports a failure", replica.name(), failure);
+            }
+        }
+        return adopted;
     }
 
     private List<FoundPartition> find(ClusterView view) {
@@ -282,18 +316,10 @@ final class LogFolderOwner {
     private void create(TopicPartition name, Uuid topicId, TopicSettings settings, ClusterView view) {
         while (!dirs.online().isEmpty()) {
             try {
-                RecoveredLog log = dirs.create(
-                        name,
-                        topicId,
-                        settings.log(),
-                        views.current().producers(),
-                        isCopied(topicId, name.partition(), view),
-                        keeper.nowMs());
-                ledgers.created(log, view.image().topics().partition(topicId, name.partition()));
-                ShardWiring wiring = partitions.wiringOf(name);
-                wiring.shard()
-                        .sendEvenIfFull(new Installation(
-                                wiring.lifecycle(), views, List.of(new Installation.Item(log, topicId, 0))));
+                bin.adopt(name, view)
+                        .ifPresentOrElse(
+                                adopted -> recovery.recoverAdopted(adopted, topicId, view),
+                                () -> createEmpty(name, topicId, settings, view));
                 status.replicaDirs().created(new ReplicaId(topicId, name.partition()));
                 status.reportFolder(topicId, name.partition());
                 return;
@@ -316,6 +342,21 @@ final class LogFolderOwner {
         status.openingFailed(name);
     }
 
+    private void createEmpty(TopicPartition name, Uuid topicId, TopicSettings settings, ClusterView view) {
+        RecoveredLog log = dirs.create(
+                name,
+                topicId,
+                settings.log(),
+                views.current().producers(),
+                isCopied(topicId, name.partition(), view),
+                keeper.nowMs());
+        ledgers.created(log, view.image().topics().partition(topicId, name.partition()));
+        ShardWiring wiring = partitions.wiringOf(name);
+        wiring.shard()
+                .sendEvenIfFull(
+                        new Installation(wiring.lifecycle(), views, List.of(new Installation.Item(log, topicId, 0))));
+    }
+
     private static boolean isCopied(Uuid topicId, int partition, ClusterView view) {
         PartitionRegistration registration = view.image().topics().partition(topicId, partition);
         return registration != null && registration.replicas().size() > 1;
@@ -331,27 +372,52 @@ final class LogFolderOwner {
 
     /** Removes a partition from its shard, and then deletes its folder. */
     void delete(TopicPartition name, Uuid topicId, long delayMs) {
+        delete(name, topicId, delayMs, () -> {});
+    }
+
+    /** Like {@link #delete}, for a partition of a deleted topic. Its log may go to the bin. */
+    void deleteWithTopic(TopicPartition name, Uuid topicId, long delayMs, ClusterView last) {
+        Runnable labelling = () -> dirs.logOf(name, topicId)
+                .ifPresent(log -> bin.label(log, last, ledgers.conditionOf(topicId, name.partition())));
+        delete(name, topicId, delayMs, labelling);
+    }
+
+    private void delete(TopicPartition name, Uuid topicId, long delayMs, Runnable whenClosed) {
         deleting.merge(name, 1, Integer::sum);
         openAfterDeletion.remove(name);
         removeFromShard(
                 name,
                 topicId,
-                () -> keeper.execute(() -> recovery.whenIdle(name, () -> deleted(name, topicId, delayMs))));
+                () -> keeper.execute(() -> recovery.whenIdle(name, () -> deleted(name, topicId, delayMs, whenClosed))));
     }
 
     /** Closes a partition, if it is open, and leaves its folder alone. Runs {@code then} on the shard. Called from any thread. */
     void removeFromShard(TopicPartition name, Uuid topicId, Runnable then) {
         ShardWiring wiring = partitions.wiringOf(name);
         wiring.shard().sendEvenIfFull(turn -> {
-            wiring.lifecycle()
-                    .remove(name, topicId, turn)
-                    .ifPresent(partition -> partition.log().closing().abandon());
+            wiring.lifecycle().remove(name, topicId, turn).ifPresent(this::abandon);
             then.run();
         });
     }
 
-    private void deleted(TopicPartition name, Uuid topicId, long delayMs) {
+    /** The bin needs the log's last offsets, and the checkpoints may be a minute behind. Called on the shard. */
+    private void abandon(Partition partition) {
+        PartitionLog log = partition.log();
+        log.closing().abandon();
+        if (bin != LogBin.NONE) {
+            Map<OffsetCheckpoint, Long> last = new EnumMap<>(OffsetCheckpoint.class);
+            last.put(OffsetCheckpoint.LOG_START_OFFSET, log.logStartOffset());
+            last.put(OffsetCheckpoint.RECOVERY_POINT, log.recoveryPoint());
+            last.put(OffsetCheckpoint.HIGH_WATERMARK, log.highWatermark());
+            log.compactor().cleanedOffset().ifPresent(offset -> last.put(OffsetCheckpoint.CLEANER, offset));
+            TopicPartition name = partition.name();
+            urgent.execute(() -> last.forEach((checkpoint, offset) -> dirs.note(checkpoint, Map.of(name, offset))));
+        }
+    }
+
+    private void deleted(TopicPartition name, Uuid topicId, long delayMs, Runnable whenClosed) {
         urgent.runWaiting();
+        whenClosed.run();
         status.replicaDirs().deleted(topicId, name.partition());
         discard(name, delayMs);
         ledgers.forget(topicId, name.partition());
@@ -376,6 +442,9 @@ final class LogFolderOwner {
     }
 
     void deleteLater(PendingDeletions.Deletion deletion) {
+        if (bin.takes(deletion)) {
+            return;
+        }
         if (waitingDeletions == WAITING_DELETIONS_MAX) {
             run(deletion);
             return;

@@ -85,6 +85,7 @@ public final class LogsImageListener {
     CompletableFuture<Void> start(ClusterImage image, TopicsImage beforeStop, Supplier<Set<Uuid>> deletedTopics) {
         ClusterView view = views.current().follow(image, ImageDelta.ofAll(image));
         logDifferences(views.current(), view);
+        logs.bin().start(view);
         views.publish(view);
         return CompletableFuture.runAsync(
                 () -> {
@@ -102,6 +103,7 @@ public final class LogsImageListener {
         ClusterView before = views.current();
         ClusterView after = before.follow(image, delta);
         boolean wasReplaced = views.isReplaced();
+        logs.bin().follow(before, after, delta);
         views.publish(after);
         logDifferences(before, after);
         for (ImageDelta.TopicDelta change : delta.topics().values()) {
@@ -112,7 +114,7 @@ public final class LogsImageListener {
             }
         }
         if (!delta.isEmpty()) {
-            worker.execute(() -> apply(after, delta));
+            worker.execute(() -> apply(before, after, delta));
         }
         if ((after.isStopping() && !before.isStopping())
                 || views.isReplaced() != wasReplaced
@@ -154,12 +156,12 @@ public final class LogsImageListener {
         });
     }
 
-    private void apply(ClusterView view, ImageDelta delta) {
+    private void apply(ClusterView before, ClusterView view, ImageDelta delta) {
         logs.status().follow(view);
         // Deletions come first: the change may also create a new topic of the same name.
         delta.topics().forEach((id, change) -> {
             if (change instanceof ImageDelta.Deleted deleted) {
-                delete(deleted.topic(), view);
+                delete(deleted.topic(), before, view);
             }
         });
         delta.topics().forEach((id, change) -> {
@@ -186,14 +188,14 @@ public final class LogsImageListener {
         }
     }
 
-    private void delete(TopicImage topic, ClusterView view) {
+    private void delete(TopicImage topic, ClusterView before, ClusterView view) {
         if (partitions.traffic() != null) {
             partitions.traffic().forget(topic.name());
         }
         for (Map.Entry<Integer, PartitionRegistration> entry :
                 topic.partitions().entrySet()) {
             if (entry.getValue().replicas().contains(view.nodeId())) {
-                logs.delete(nameOf(topic, entry.getKey()), topic.id(), deleteDelayMs(view, topic));
+                logs.deleteWithTopic(nameOf(topic, entry.getKey()), topic.id(), deleteDelayMs(view, topic), before);
             }
         }
     }

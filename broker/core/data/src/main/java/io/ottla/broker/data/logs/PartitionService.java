@@ -21,6 +21,7 @@ import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.OffsetCheckpoint;
 import io.ottla.storage.job.DiskJobs;
 import io.ottla.storage.job.JobKind;
+import io.ottla.storage.log.environment.SegmentBin;
 import io.ottla.wire.io.Uuid;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,6 +74,21 @@ public final class PartitionService {
         store.logs().dirs().cordon(cordonedDirs());
         cleaner.configure(view.brokerConfigs());
         jobs().throttle(JobKind.MOVE, view.moveBytesPerSecond());
+    }
+
+    /** What a bin needs. It may use the log directories only on the keeper's thread. */
+    public LogBin.Room roomForBin() {
+        LogFolderOwner logs = store.logs();
+        return new LogBin.Room(logs.dirs(), keeper, logs.urgent(), logs::run);
+    }
+
+    /** Keeps deleted records in a bin. Call this before the start. */
+    public void useBin(LogBin ofLogs, SegmentBin ofSegments) {
+        store.logs().useBin(ofLogs);
+        for (Shard shard : partitions().shards()) {
+            shard.sendEvenIfFull(
+                    turn -> partitions().wiringOf(shard).environment().useBin(ofSegments));
+        }
     }
 
     /** See {@link LogCleaner#holdTombstonesFor}. */

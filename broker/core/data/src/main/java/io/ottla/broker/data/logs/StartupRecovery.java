@@ -317,6 +317,12 @@ final class StartupRecovery {
         }
     }
 
+    /** Recovers a log that a running broker has adopted, on another thread, and then hands it to its shard. */
+    void recoverAdopted(FoundPartition log, Uuid topicId, ClusterView view) {
+        unrecovered.add(log);
+        recoverAgain(new Known(log, topicId, trust.expectAdopted(log, topicId, view)));
+    }
+
     private void recoverAgain(Known known) {
         if (unrecovered.begin(known.found())) {
             var unused = CompletableFuture.supplyAsync(() -> recover(List.of(known), views.current()), recoverers)

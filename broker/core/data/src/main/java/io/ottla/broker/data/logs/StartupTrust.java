@@ -101,6 +101,15 @@ final class StartupTrust {
         return Optional.of(new ExpectedLog(condition, log.highWatermark(), partition.leaderEpoch(), kept));
     }
 
+    /** Like {@link #expect}, for a log that a running broker adopts. It counts as new until it is in sync. */
+    Optional<ExpectedLog> expectAdopted(FoundPartition log, Uuid topicId, ClusterView view) {
+        PartitionRegistration partition =
+                view.image().topics().partition(topicId, log.partition().partition());
+        return ledgers.cover(partition)
+                ? Optional.of(new ExpectedLog(LogCondition.NEW, log.highWatermark(), partition.leaderEpoch(), Set.of()))
+                : Optional.empty();
+    }
+
     /**
      * True if the replica may have left this log behind in a failed folder, and come back with a new log that is lost
      * now. After a clean stop, it is the operator who has moved the log.

@@ -38,10 +38,12 @@ final class UnknownLogs {
         this.failed = failed;
     }
 
-    void remove(List<FoundPartition> unknown, Set<Uuid> deletedTopics, ClusterView view) {
+    void remove(List<FoundPartition> unknown, Set<Uuid> deletedTopics, LogBin bin, ClusterView view) {
+        Set<FoundPartition> binned = bin.labelFound(unknown, deletedTopics);
         List<FoundPartition> strays = new ArrayList<>();
         for (FoundPartition found : unknown) {
-            if (found.topicId().filter(deletedTopics::contains).isPresent()) {
+            if (binned.contains(found)
+                    || found.topicId().filter(deletedTopics::contains).isPresent()) {
                 discard(found, view);
             } else {
                 strays.add(found);

@@ -51,7 +51,7 @@ final class MirrorGate {
             to.accept(new AppendReply.Acknowledged(AppendReply.NONE, AppendReply.NONE, AppendReply.NONE));
         } else if (mirror.state() == TopicMirror.State.PROMOTING) {
             hold(batch, nowMs);
-            String state = mirror.isRestore() ? "being restored from a backup" : "a mirror that is being promoted";
+            String state = mirror.isRestore() ? "being restored" : "a mirror that is being promoted";
             refuse(batch, ErrorCode.NOT_ENOUGH_REPLICAS, "The topic is " + state + ". Try again", to);
         } else {
             String name = mirror.source().name();

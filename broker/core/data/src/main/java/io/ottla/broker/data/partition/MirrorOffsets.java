@@ -23,11 +23,12 @@ public final class MirrorOffsets {
      * The end of a leader epoch, which a client may know from the source. The log has none of those epochs, and would
      * send the client back to its start. Before the promotion, any offset of the source is still to come. After it, a
      * client that has read records which were never copied goes back to the end of the copied ones. One that has read
-     * records which a reversal has cut off goes back to the fork.
+     * records which a reversal has cut off goes back to the fork. A log from the bin has its own epochs.
      */
     public static EpochEndOffset endOfEpoch(Partition partition, int epoch) {
         TopicMirror mirror = partition.settings().mirror().orElseThrow();
         if (epoch < 0
+                || mirror.source().isBin()
                 || (mirror.isReversing() && mirror.source().isOfOwnPast(epoch))
                 || epoch >= mirror.source().firstEpoch()) {
             return partition.log().endOffsetForEpoch(epoch);

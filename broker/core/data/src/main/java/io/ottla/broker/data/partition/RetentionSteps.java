@@ -96,6 +96,24 @@ public final class RetentionSteps {
         }
     }
 
+    /**
+     * Gives the bin the records that a client has just deleted, if it wants them. This must come before the new start of the
+     * log is stored, since a recovery deletes all segments before that start.
+     */
+    public void binDeleted(Partition partition, ShardTurn turn) {
+        LogRetention retention = partition.log().retention();
+        try {
+            if (retention.hasRecordsForBin(turn.nowMs())) {
+                writeStaged(partition, turn);
+                do {
+                    retention.applyAsFollower(turn.nowMs());
+                } while (retention.isUnfinished());
+            }
+        } catch (Shortage shortage) {
+            LOG.warn("Could not keep the deleted records of {} in the bin: {}", partition, shortage.getMessage());
+        }
+    }
+
     private void pause(ShardTurn turn) {
         if (!pauses) {
             pauses = true;
@@ -124,13 +142,19 @@ public final class RetentionSteps {
         }
     }
 
-    /** Returns true if the log needs another step. */
-    private boolean step(Partition partition, ShardTurn turn) {
-        // LogRetention also writes the staged batches. But if they cannot be written, for example to a
-        // full disk, only the partition sends an error to their producers.
+    /**
+     * LogRetention also writes the staged batches. But if they cannot be written, for example to a full disk, only the
+     * partition sends an error to their producers.
+     */
+    private void writeStaged(Partition partition, ShardTurn turn) {
         if (!partition.log().writes().isUnderWay()) {
             writes.write(partition, turn);
         }
+    }
+
+    /** Returns true if the log needs another step. */
+    private boolean step(Partition partition, ShardTurn turn) {
+        writeStaged(partition, turn);
         flushes.flushIfDue(partition, turn);
         try {
             int segments = partition.log().segmentCount();

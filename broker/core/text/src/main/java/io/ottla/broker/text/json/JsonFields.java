@@ -27,6 +27,11 @@ public record JsonFields(Map<?, ?> values) {
         return all.stream().map(String.class::cast).toList();
     }
 
+    public List<Integer> integers(String name) {
+        List<?> all = get(name, List.class);
+        return all.stream().map(each -> Math.toIntExact((Long) each)).toList();
+    }
+
     public <T> List<T> objects(String name, Function<JsonFields, T> reader) {
         List<?> all = get(name, List.class);
         return all.stream()

@@ -401,7 +401,7 @@ record SignRules(int brokerId, Sign sign) {
                 Words.firstOf(sign.partition().map(TopicPartition::topic).orElse("a topic"), sign.amount());
         return of(Kind.RESTORE_UNFINISHED, "The restore of " + topics + " has not ended")
                 .because(
-                        "'ottla backup restore' still runs, was interrupted, or has met a damaged object. Producers have to wait.")
+                        "'ottla backup restore' or 'ottla topics undelete' still runs, was interrupted, or has met a damaged object. Producers have to wait.")
                 .remedy("Unless it still runs, repeat that command. Or delete the topic.");
     }
 

@@ -29,8 +29,15 @@ public final class OffsetRemoval {
 
     private final OffsetBook offsets;
     private final long retentionMs;
+    private final boolean notesFormerOffsets;
 
     public OffsetRemoval(OffsetBook offsets, long retentionMs) {
+        this(offsets, retentionMs, false);
+    }
+
+    /** @param notesFormerOffsets true if each offset of a deleted topic leaves a {@link FormerOffset} in the log */
+    public OffsetRemoval(OffsetBook offsets, long retentionMs, boolean notesFormerOffsets) {
+        this.notesFormerOffsets = notesFormerOffsets;
         this.offsets = offsets;
         this.retentionMs = retentionMs;
     }
@@ -61,11 +68,15 @@ public final class OffsetRemoval {
         OffsetExpiry expiry = groupId.equals(BackupMark.GROUP) ? new OffsetExpiry.Never() : group.expiry();
         long[] lastUseMs = {expiry instanceof OffsetExpiry.Since since ? since.timestampMs() : 0};
         offsets.forEach(groupId, (topic, partition, offset) -> {
-            boolean isOfNoUse = offset.isOfFormerTopic(topics.byName(topic), nowMs)
-                    || offset.isOfDeletedTopic(topics, nowMs)
-                    || (!group.subscribed().test(topic) && isExpired(offset, expiry, expiryMs));
+            boolean isOfDeletedTopic =
+                    offset.isOfFormerTopic(topics.byName(topic), nowMs) || offset.isOfDeletedTopic(topics, nowMs);
+            boolean isOfNoUse =
+                    isOfDeletedTopic || (!group.subscribed().test(topic) && isExpired(offset, expiry, expiryMs));
             boolean goes = isOfNoUse && !offsets.isPending(groupId, topic, partition);
             if (goes) {
+                if (isOfDeletedTopic && notesFormerOffsets) {
+                    events.add(FormerOffset.of(groupId, partition, offset).note(offset.topicId()));
+                }
                 events.add(CommittedOffset.removed(groupId, topic, partition));
                 lastUseMs[0] = Math.max(lastUseMs[0], offset.commitTimestampMs());
             } else {
@@ -133,9 +144,15 @@ public final class OffsetRemoval {
                 offsets.forEach(groupId, name, sort);
             }
         }
+        List<GroupEvent> events = new ArrayList<>();
+        for (TopicPartition gone : notesFormerOffsets ? removed : Set.<TopicPartition>of()) {
+            CommittedOffset offset = offsets.get(groupId, gone.topic(), gone.partition());
+            events.add(FormerOffset.of(groupId, gone.partition(), offset).note(topics.get(gone.topic())));
+        }
         offsets.forEachPending(groupId, sort);
         removed.removeAll(kept);
-        return tombstones(groupId, removed);
+        events.addAll(tombstones(groupId, removed));
+        return events;
     }
 
     private static List<GroupEvent> tombstones(String groupId, SortedSet<TopicPartition> removed) {

@@ -9,9 +9,14 @@ import java.util.Map;
  * @param retentionMs {@code offsets.retention.minutes}
  * @param retentionCheckIntervalMs {@code offsets.retention.check.interval.ms}
  * @param keepsIdleOffsets true if offsets outlast {@code retentionMs} while memory allows
+ * @param notesFormerOffsets true if the offsets of a deleted topic are noted for its undelete
  */
 public record OffsetSettings(
-        int metadataLengthMax, long retentionMs, long retentionCheckIntervalMs, boolean keepsIdleOffsets) {
+        int metadataLengthMax,
+        long retentionMs,
+        long retentionCheckIntervalMs,
+        boolean keepsIdleOffsets,
+        boolean notesFormerOffsets) {
     public static final String KEEP_KEY = "ottla.offsets.keep.enable";
 
     /** A retention that the operator has chosen keeps Kafka's meaning. */

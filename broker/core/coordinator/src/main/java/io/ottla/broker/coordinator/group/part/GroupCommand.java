@@ -1,12 +1,15 @@
 package io.ottla.broker.coordinator.group.part;
 
+import io.ottla.broker.coordinator.group.offset.FormerOffset;
 import io.ottla.broker.security.audit.GroupLines;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.storage.budget.Sender;
 import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.TxnOffsetCommitRequest;
+import java.util.List;
 import java.util.Optional;
 
 /** The commands of a group coordinator. */
@@ -51,6 +54,12 @@ public sealed interface GroupCommand {
 
     /** Deletes all offsets of a group, even while it has members. Only the control for tests asks for that. */
     record DropOffsets(String groupId) implements GroupCommand {}
+
+    /** Finds the offsets of all groups in a topic, which may be deleted. The answer is an OffsetFetch response. */
+    record OffsetsOfTopic(String topic, Uuid topicId) implements GroupCommand {}
+
+    /** Gives groups their former offsets in a topic that comes back from the bin. */
+    record ReturnOffsets(String topic, Uuid topicId, List<FormerOffset> offsets) implements GroupCommand {}
 
     /** A command that only one {@link GroupPart} knows, such as the result of one of its effects. */
     non-sealed interface OfPart extends GroupCommand {

@@ -1,0 +1,220 @@
+package io.ottla.broker.cli;
+
+import static io.ottla.broker.provision.Resources.AUTHORIZER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.Ottla;
+import io.ottla.broker.config.Settings;
+import io.ottla.testkit.Await;
+import io.ottla.testkit.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A user deletes topics, and lists, purges and undeletes them, as far as the ACLs allow. */
+@Tag("full")
+@Timeout(120)
+class BinCommandsTest {
+    private static final String MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
+    private static final List<Integer> PORTS = FreePorts.pick(2);
+    private static final ShortFormUser ADMIN =
+            new ShortFormUser(List.of("--bootstrap-server=localhost:" + PORTS.getFirst()));
+
+    @TempDir
+    private static Path folder;
+
+    private static Ottla broker;
+
+    @BeforeAll
+    static void start() {
+        broker = Ottla.start(Settings.builder()
+                .data(folder.resolve("data"))
+                .set(
+                        "listeners",
+                        "PLAINTEXT://localhost:" + PORTS.getFirst() + ",SASL_PLAINTEXT://localhost:" + PORTS.getLast())
+                .set("sasl.enabled.mechanisms", "PLAIN")
+                .set("listener.name.sasl_plaintext.plain.sasl.jaas.config", MODULE + "user_ann=secret;")
+                .set("authorizer.class.name", AUTHORIZER)
+                .set("super.users", "User:ANONYMOUS")
+                .set("log.segment.delete.delay.ms", "0")
+                .build());
+    }
+
+    @AfterAll
+    static void stop() {
+        broker.close();
+    }
+
+    private static ShortFormUser ann() throws IOException {
+        Path file = Files.write(
+                folder.resolve("ann"),
+                List.of(
+                        "security.protocol=SASL_PLAINTEXT",
+                        "sasl.mechanism=PLAIN",
+                        "sasl.jaas.config=" + MODULE + "username=ann password=secret;"));
+        return new ShortFormUser(
+                List.of("--bootstrap-server=localhost:" + PORTS.getLast(), "--command-config=" + file));
+    }
+
+    private static void fill(String topic, int records, String settings) {
+        ADMIN.run(0, "topics create " + topic + " -p 2" + settings);
+        Map<String, Object> config = Map.of("bootstrap.servers", "localhost:" + PORTS.getFirst());
+        try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+            IntStream.range(0, records).forEach(i -> {
+                var _ = producer.send(new ProducerRecord<>(topic, i % 2, null, "value"));
+            });
+        }
+    }
+
+    private static void delete(String topic, int entries) {
+        ADMIN.run(0, "topics delete --force " + topic);
+        awaitBin(list ->
+                list.lines().filter(line -> line.startsWith(topic + " ")).count() == entries);
+    }
+
+    private static void awaitBin(Predicate<String> shows) {
+        Await.until(Duration.ofMinutes(1), () -> "the bin", () -> shows.test(ADMIN.run(0, "bin list")));
+    }
+
+    private static List<String> foldersOf(String topic) {
+        return Stream.of(folder.resolve("data").toFile().list())
+                .filter(name -> name.startsWith(topic + "-"))
+                .toList();
+    }
+
+    @Test
+    void aDeletedTopicComesBackWithItsSettings() {
+        fill("orders", 10, " retention.ms=30d");
+        delete("orders", 1);
+
+        assertThat(ADMIN.run(0, "topics undelete orders --dry-run"))
+                .contains("Would bring back the topic orders, with up to 10 records");
+        assertThat(ADMIN.run(1, "topics describe orders")).contains("orders");
+        assertThat(ADMIN.run(0, "topics undelete orders")).contains("Brought back the topic orders");
+
+        assertThat(ADMIN.run(0, "topics describe orders")).contains("retention.ms=2592000000");
+        assertThat(ADMIN.run(1, "topics delete orders")).contains("loses up to 10 records");
+        assertThat(ADMIN.run(0, "bin list")).doesNotContain("orders");
+        assertThat(ADMIN.run(1, "topics undelete orders")).contains("the bin has nothing of a topic orders");
+    }
+
+    @Test
+    void aTakenNameIsLeftAloneAndTwoTopicsOfOneNameNeedAnId() {
+        fill("twice", 4, "");
+        delete("twice", 1);
+        fill("twice", 6, "");
+        delete("twice", 2);
+        fill("twice", 1, "");
+        String id = ADMIN.run(0, "bin list")
+                .lines()
+                .filter(line -> line.matches("twice +the topic +4 .*"))
+                .findFirst()
+                .orElseThrow()
+                .strip()
+                .replaceAll(".* ", "");
+
+        assertThat(ADMIN.run(1, "topics undelete twice")).contains("Choose one by --id");
+        assertThat(ADMIN.run(1, "topics undelete twice --as twice --id=" + id)).contains("overwrites nothing");
+        assertThat(ADMIN.run(0, "topics undelete twice --id=" + id))
+                .contains("as twice-restored, with up to 4 records");
+
+        assertThat(ADMIN.run(1, "topics delete twice")).contains("loses up to 1 record");
+    }
+
+    @Test
+    void aPurgeNeedsConsentAndLeavesNoFiles() {
+        fill("secrets", 3, "");
+        delete("secrets", 1);
+
+        assertThat(ADMIN.run(1, "bin purge secrets")).contains("up to 3 records", "--force");
+        assertThat(foldersOf("secrets")).hasSize(2);
+        assertThat(ADMIN.run(0, "bin purge secrets --force")).contains("Purged the topic secrets");
+
+        assertThat(foldersOf("secrets")).isEmpty();
+    }
+
+    @Test
+    void aDeletionCanSkipTheBin() {
+        fill("erased", 3, "");
+
+        ADMIN.run(0, "topics delete erased --force --skip-bin");
+
+        Await.until(
+                Duration.ofMinutes(1),
+                () -> "no files",
+                () -> foldersOf("erased").isEmpty());
+    }
+
+    @Test
+    void aRefusedDeletionLeavesTheBinOn() {
+        fill("guarded", 3, " ottla.deletion.protection.enabled=true");
+
+        assertThat(ADMIN.run(1, "topics delete guarded --force --skip-bin")).contains("protected");
+
+        Await.until(
+                Duration.ofMinutes(1),
+                () -> "no key",
+                () -> !ADMIN.run(0, "topics describe guarded").contains("ottla.bin"));
+    }
+
+    @Test
+    void aTopicCanTurnTheBinOff() {
+        fill("private", 3, " ottla.bin.enable=false");
+
+        ADMIN.run(0, "topics delete private --force");
+
+        Await.until(
+                Duration.ofMinutes(1),
+                () -> "no files",
+                () -> foldersOf("private").isEmpty());
+    }
+
+    @Test
+    void aUserGetsOnlyWhatTheAclsAllow() throws IOException {
+        fill("mine", 2, "");
+        fill("theirs", 2, "");
+        delete("mine", 1);
+        delete("theirs", 1);
+        ADMIN.run(0, "acls grant ann --read mine");
+
+        assertThat(ann().run(0, "bin list")).contains("mine").doesNotContain("theirs");
+        assertThat(ann().run(1, "topics undelete theirs --as mine")).contains("the bin has nothing");
+        assertThat(ann().run(1, "topics undelete mine")).contains("you lack the right Alter on the cluster");
+        assertThat(ann().run(1, "bin purge mine --force")).contains("you lack the right Delete on the topic mine");
+        assertThat(ADMIN.run(0, "bin list")).contains("mine", "theirs");
+    }
+
+    @Test
+    void theBinKeepsATopicOnlyForItsTime() {
+        Settings.Builder settings = Settings.builder().listen("localhost", 0).temporaryData();
+        try (Ottla without = Ottla.start(settings.build());
+                Ottla brief =
+                        Ottla.start(settings.set("ottla.bin.retention.ms", "1").build())) {
+            assertThat(ShortFormUser.at(without.endpoints().getFirst()).run(1, "bin list"))
+                    .contains("this cluster has no bin");
+            ShortFormUser user = ShortFormUser.at(brief.endpoints().getFirst());
+            user.run(0, "topics create brief");
+            user.run(0, "topics delete brief");
+
+            Await.until(
+                    Duration.ofMinutes(1),
+                    () -> "an empty bin",
+                    () -> user.run(0, "bin list").contains("has nothing"));
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.ottla.broker.bin.shelf;
+
+import io.ottla.broker.bin.field.Copy;
+import io.ottla.broker.bin.field.Holding;
+import io.ottla.broker.bin.field.Offsets;
+import io.ottla.storage.dirs.StrayLog;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.Fsync;
+import io.ottla.storage.log.PartitionMetadataFile;
+import io.ottla.storage.segment.SegmentFileName;
+import io.ottla.storage.segment.SegmentOnDisk;
+import io.ottla.wire.batch.RecordBatch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** A folder with a {@link Label}. */
+record KeptLog(Disk disk, Path folder, Label label) {
+    /** A log without records takes this much for its folder and its small files. */
+    private static final int FOLDER_BYTES = 16 << 10;
+
+    static Optional<KeptLog> in(Disk disk, Path folder) throws IOException {
+        return Label.read(disk, folder).map(label -> new KeptLog(disk, folder, label));
+    }
+
+    Holding holding() throws IOException {
+        long bytes = FOLDER_BYTES;
+        for (String name : disk.list(folder)) {
+            bytes += name.contains(".log") ? disk.stat(folder.resolve(name)).sizeBytes() : 0;
+        }
+        return new Holding(label.origin(), label.partition().index(), label.offsets(), bytes, label.deletedMs());
+    }
+
+    /** Finds the log's end in its files, since a power failure may have taken records that the label counts. */
+    Copy copy() throws IOException {
+        List<SegmentFileName> segments = new StrayLog(disk, folder).segments();
+        long first = Math.max(
+                label.offsets().first(),
+                segments.isEmpty() ? 0 : segments.getFirst().baseOffset());
+        long end = Math.max(first, segments.isEmpty() ? 0 : segments.getLast().baseOffset());
+        int lastEpoch = -1;
+        for (SegmentFileName segment : segments.reversed()) {
+            Optional<RecordBatch> last = new SegmentOnDisk(disk, folder, segment.baseOffset()).lastBatch();
+            if (last.isPresent()) {
+                end = Math.max(end, last.get().nextOffset());
+                lastEpoch = last.get().partitionLeaderEpoch();
+                break;
+            }
+        }
+        boolean isDamaged = label.isDamaged() || end < label.offsets().end();
+        return new Copy(label.partition(), new Offsets(first, end), lastEpoch, isDamaged);
+    }
+
+    /** Forces the label and the unflushed records, which the journal no longer covers. */
+    void force() throws IOException {
+        for (SegmentFileName segment : new StrayLog(disk, folder).segments().reversed()) {
+            Fsync.ifPresent(disk, folder.resolve(segment.toString()));
+            if (segment.baseOffset() <= label.recoveryPoint()) {
+                break;
+            }
+        }
+        Fsync.ifPresent(disk, Label.pathIn(folder));
+        Fsync.ifPresent(disk, folder.resolve(PartitionMetadataFile.NAME));
+        disk.forceDirectory(folder);
+    }
+}

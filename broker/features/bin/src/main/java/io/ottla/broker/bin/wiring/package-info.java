@@ -1,0 +1,2 @@
+/** Adds the bin to a broker. */
+package io.ottla.broker.bin.wiring;
