@@ -26,6 +26,8 @@ const ACLS = {
 
 const DECLARED = [
   { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'logins' }, stringData: { all: PASSWORD } },
+  ...Object.entries({ 'pay.': { owner: '<b>Olga</b>', maxPartitions: 50 }, 'ship.': {} }).map(([topicPrefix, spec]) =>
+    ({ apiVersion: 'ottla.io/v1', kind: 'KafkaTeam', metadata: { name: 'shipping' }, spec: { topicPrefix, ...spec } })),
   ...Object.entries(ACLS).map(([name, acls]) => ({
     apiVersion: 'kafka.strimzi.io/v1',
     kind: 'KafkaUser',
@@ -114,7 +116,7 @@ const OF_OWNER = ['Find hot keys', 'Change a setting', 'Register a schema', 'Add
 const STEPS = {
   async 'the owner sees her topics, with their records and retention' () {
     await logIn('olga')
-    deepStrictEqual(await texts('nav a'), ['Now', 'Topics', 'Groups', 'Subjects', 'Cluster'])
+    deepStrictEqual(await texts('nav a'), ['Now', 'Topics', 'Groups', 'Subjects', 'Teams', 'Cluster'])
     deepStrictEqual((await texts('[data-column=Topic]')).sort(), ['pay.cards', 'pay.notes', 'pay.rates'])
     await fits(page, 'team-owner-now')
     await visit('cluster', /^Cluster/, [])
@@ -122,6 +124,12 @@ const STEPS = {
     await figure(/Retention\s*compacted$/)
     await visit('topics/pay.notes', 'pay.notes', OF_OWNER, 'owner-topic')
     await Promise.all([figure(/Records\s*8$/), figure(/Retention\s*7 d/), sees('You may read and write.')])
+  },
+
+  async 'she sees the use of her team, and of no other' () {
+    await visit('teams', 'Teams', [], 'owner-limits')
+    deepStrictEqual(await texts('td'), ['pay.', '<b>Olga</b>', '3', '5 of 50', 'unbounded', '–', 'within limits'])
+    await visit('topics/pay.notes', 'pay.notes', OF_OWNER)
   },
 
   async 'she saves what she finds, in full and as text' () {
