@@ -376,8 +376,8 @@ groups:
 
       - alert: OttlaGroupFallsBehind
         expr: >-
-          max by (job, group, topic) (ottla_group_lag_seconds) > 300
-          and max by (job, group, topic) (deriv(ottla_group_lag_seconds[10m])) > 0
+          max by (job, group, topic, owner) (ottla_group_lag_seconds) > 300
+          and max by (job, group, topic, owner) (deriv(ottla_group_lag_seconds[10m])) > 0
         for: 10m
         labels:
           severity: warning

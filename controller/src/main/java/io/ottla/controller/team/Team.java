@@ -124,7 +124,8 @@ public record Team(
         return limits;
     }
 
-    public Team withoutLimits() {
+    /** A team without limits. */
+    public static Team owning(String prefix, String owner) {
         return new Team(prefix, owner, OptionalInt.empty(), OptionalLong.empty(), OptionalInt.empty());
     }
 }

@@ -70,6 +70,11 @@ public record Teams(NavigableMap<String, Team> byPrefix) {
         return responsibleFor(topic).map(Team::owner);
     }
 
+    /** The owner of a group's lag in a topic. A group that is named with a team's prefix is that team's, whatever it reads. */
+    public Optional<String> ownerOf(String group, String topic) {
+        return teamOf(group).map(Team::owner).or(() -> ownerOf(topic));
+    }
+
     /** Returns the topics of one of these teams. Visits only the topics with its prefix. */
     public List<TopicImage> topicsOf(Team team, TopicsImage topics) {
         return startingWith(team.prefix(), topics.byName()).values().stream()

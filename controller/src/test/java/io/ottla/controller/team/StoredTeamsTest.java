@@ -8,8 +8,6 @@ import io.ottla.wire.api.ErrorCode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,12 +59,12 @@ final class StoredTeamsTest {
     @Test
     void aLaterReleaseMayAddFields() {
         assertThat(Team.ofSetting(Team.KEY + "pay.", "{\"owner\":\"a\",\"maxTopics\":3}"))
-                .contains(owner("pay.", "a"));
+                .contains(Team.owning("pay.", "a"));
     }
 
     @Test
     void deadLettersHaveTheOwnerOfTheirSource() {
-        Teams all = Teams.of(List.of(owner("pay.", "payments")));
+        Teams all = Teams.of(List.of(Team.owning("pay.", "payments")));
 
         assertThat(all.ownerOf("dlq.of.pay.jobs")).contains("payments");
         assertThat(all.teamOf("dlq.of.pay.jobs")).isEmpty();
@@ -80,7 +78,7 @@ final class StoredTeamsTest {
             String topic = name(random);
 
             assertThat(Teams.of(prefixes.stream()
-                                    .map(prefix -> owner(prefix, prefix))
+                                    .map(prefix -> Team.owning(prefix, prefix))
                                     .toList())
                             .ownerOf(topic))
                     .isEqualTo(
@@ -92,9 +90,5 @@ final class StoredTeamsTest {
         return random.ints(1 + random.nextInt(4), 'a', 'd')
                 .mapToObj(Character::toString)
                 .collect(Collectors.joining());
-    }
-
-    private static Team owner(String prefix, String owner) {
-        return new Team(prefix, owner, OptionalInt.empty(), OptionalLong.empty(), OptionalInt.empty());
     }
 }

@@ -9,6 +9,7 @@ import io.ottla.broker.status.watch.FindingCounts;
 import io.ottla.broker.tier.read.ReadCounts;
 import io.ottla.broker.tier.wiring.TierFigures;
 import io.ottla.broker.tier.wiring.TierValuesTest;
+import io.ottla.controller.team.Teams;
 import io.ottla.wire.api.ErrorCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +25,8 @@ public final class AllValues {
         List<Sample> samples = new ArrayList<>(ProcessValues.samples());
         FolderValues.add(samples, new LogDirReport(Path.of("data"), ErrorCode.NONE, 2, 1, false, List.of()));
         samples.addAll(new TopicValues(1).samples(1, Map.of(), Map.of("t", 1L)));
-        samples.addAll(new GroupValues(1).samples(List.of(new GroupLags.Lag("g", "t", 1, OptionalLong.of(1)))));
+        samples.addAll(new GroupValues(1, () -> Teams.NONE)
+                .samples(List.of(new GroupLags.Lag("g", "t", 1, OptionalLong.of(1)))));
         samples.addAll(new QueueValues(1).samples(List.of(QueueValuesTest.figures("g", 0, 1, 1))));
         samples.addAll(new TierFigures(() -> TierValuesTest.SNAPSHOT, () -> new ReadCounts(0, 0, 0))
                 .newReader(1)

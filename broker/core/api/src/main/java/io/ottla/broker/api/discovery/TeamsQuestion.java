@@ -68,7 +68,7 @@ public record TeamsQuestion(Supplier<ClusterImage> images, BrokerConfigs file, i
                     uses.put(team.prefix(), TeamUse.of(team, topics, image, new KnownConfigRules(file), nodeId));
                 }
             } else if (topics.stream().map(TopicImage::name).anyMatch(describes)) {
-                others.add(team.withoutLimits());
+                others.add(Team.owning(team.prefix(), team.owner()));
             }
         }
         return new TeamReport(shown, uses, others, shown.size() == all.all().size());

@@ -23,7 +23,7 @@ public record NameGuard(boolean hidesNames, Secret secret) {
     public static final NameGuard NONE = new NameGuard(false, Secret.NONE);
 
     private static final String SCHEME = "Bearer ";
-    private static final Set<String> LABELS_WITH_NAMES = Set.of("topic", "group", "user", "client_id");
+    private static final Set<String> LABELS_WITH_NAMES = Set.of("topic", "group", "user", "client_id", "owner");
     private static final String OTHERS = "(other)";
 
     enum Sight {

@@ -5,12 +5,15 @@ import io.ottla.broker.metrics.Ranking;
 import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.peer.client.BackupMark;
 import io.ottla.broker.status.lag.GroupLags;
+import io.ottla.controller.team.Teams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Turns the lags of consumer groups into a limited number of time series. A lag is the number and age of a topic's
@@ -21,9 +24,11 @@ final class GroupValues {
     private static final String OTHERS = TopicValues.OTHERS;
 
     private final Ranking<String> ranking;
+    private final Supplier<Teams> teams;
 
     /** @param lagsMax how many of the largest lags, and how many of the oldest, have series of their own */
-    GroupValues(int lagsMax) {
+    GroupValues(int lagsMax, Supplier<Teams> teams) {
+        this.teams = teams;
         this.ranking = new Ranking<>(lagsMax);
     }
 
@@ -34,12 +39,13 @@ final class GroupValues {
         Set<String> shown = ranking.choose(
                 byName, List.of(GroupLags.Lag::records, lag -> lag.ageMs().orElse(0)));
         List<Sample> samples = new ArrayList<>();
+        Teams owners = teams.get();
         long otherRecords = 0;
         long otherAgeMs = 0;
         for (Map.Entry<String, GroupLags.Lag> entry : byName.entrySet()) {
             GroupLags.Lag lag = entry.getValue();
             if (shown.contains(entry.getKey())) {
-                add(samples, lag);
+                add(samples, lag, owners.ownerOf(lag.group(), lag.topic()));
             } else {
                 otherRecords += lag.records();
                 otherAgeMs = Math.max(otherAgeMs, lag.ageMs().orElse(0));
@@ -48,7 +54,7 @@ final class GroupValues {
         if (shown.size() < byName.size()) {
             boolean isAgeKnown = otherAgeMs > 0 || otherRecords == 0;
             OptionalLong ageMs = isAgeKnown ? OptionalLong.of(otherAgeMs) : OptionalLong.empty();
-            add(samples, new GroupLags.Lag(OTHERS, OTHERS, otherRecords, ageMs));
+            add(samples, new GroupLags.Lag(OTHERS, OTHERS, otherRecords, ageMs), Optional.empty());
         }
         return samples;
     }
@@ -59,8 +65,10 @@ final class GroupValues {
         return mark.hasLimit() ? List.of(age, limit) : List.of(age);
     }
 
-    private static void add(List<Sample> samples, GroupLags.Lag lag) {
-        Map<String, String> labels = Map.of("group", lag.group(), "topic", lag.topic());
+    private static void add(List<Sample> samples, GroupLags.Lag lag, Optional<String> owner) {
+        Map<String, String> labels = owner.map(
+                        name -> Map.of("group", lag.group(), "topic", lag.topic(), "owner", name))
+                .orElseGet(() -> Map.of("group", lag.group(), "topic", lag.topic()));
         samples.add(new Sample.Level(new MetricName("group_lag_records", labels), lag.records()));
         lag.ageMs().ifPresent(age -> samples.add(new Sample.Level(new MetricName("group_lag_ms", labels), age)));
     }

@@ -9,6 +9,7 @@ import io.ottla.broker.status.lag.OwnQueues;
 import io.ottla.broker.status.traffic.TrafficAccounts;
 import io.ottla.broker.status.watch.FindingCounts;
 import io.ottla.broker.status.wiring.FindingsPart;
+import io.ottla.controller.team.Teams;
 import io.ottla.storage.dirs.LogDir;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,8 +55,8 @@ public final class ScrapedValues implements AutoCloseable {
     /**
      * Adds the values of the groups that the broker coordinates. Called after the broker has begun to accept clients.
      */
-    public void add(GroupLags lags) {
-        GroupValues groups = new GroupValues(seriesMax);
+    public void add(GroupLags lags, Supplier<Teams> teams) {
+        GroupValues groups = new GroupValues(seriesMax, teams);
         add(nowMs -> {
             List<Sample> samples = new ArrayList<>(groups.samples(lags.read(nowMs)));
             lags.backup().ifPresent(mark -> samples.addAll(GroupValues.ofBackup(mark, nowMs)));

@@ -20,6 +20,7 @@ import io.ottla.broker.status.wiring.AccountingPart;
 import io.ottla.broker.status.wiring.BrokerLags;
 import io.ottla.broker.status.wiring.FindingsPart;
 import io.ottla.controller.Controller;
+import io.ottla.controller.team.Teams;
 import io.ottla.storage.dirs.LogDir;
 import java.io.IOException;
 import java.util.Optional;
@@ -87,7 +88,7 @@ final class MetricsPort implements BrokerPart {
         values.add(serving.partitions());
         PeerCalls peers = serving.network().ownConnections();
         node.parts().add("The connections for the lags of groups", peers::close);
-        values.add(BrokerLags.of(serving, peers));
+        values.add(BrokerLags.of(serving, peers), () -> Teams.in(controller.image()));
         traffic.ifPresent(values::add);
         values.add(new OwnQueues(serving::sharePartitions));
         node.hooks().figures().forEach(values::add);
