@@ -30,7 +30,7 @@ groups:
 
       # Each broker shows the findings of the whole cluster.
       - alert: OttlaBadFinding
-        expr: max by (job, kind) (ottla_finding{level="bad"}) > 0
+        expr: max by (job, kind, owner) (ottla_finding{level="bad"}) > 0
         for: 10m
         labels:
           severity: critical
@@ -39,7 +39,7 @@ groups:
           description: "Run 'ottla status', or open the console. Both name the cause and the remedy."
 
       - alert: OttlaWarningFinding
-        expr: max by (job, kind) (ottla_finding{level="warning"}) > 0
+        expr: max by (job, kind, owner) (ottla_finding{level="warning"}) > 0
         for: 15m
         labels:
           severity: warning

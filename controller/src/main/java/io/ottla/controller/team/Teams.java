@@ -70,9 +70,9 @@ public record Teams(NavigableMap<String, Team> byPrefix) {
         return responsibleFor(topic).map(Team::owner);
     }
 
-    /** The owner of a group's lag in a topic. A group that is named with a team's prefix is that team's, whatever it reads. */
-    public Optional<String> ownerOf(String group, String topic) {
-        return teamOf(group).map(Team::owner).or(() -> ownerOf(topic));
+    /** A group whose id begins with a team's prefix belongs to that team, whatever it reads. */
+    public Optional<String> ownerOfGroup(String id) {
+        return teamOf(id).map(Team::owner);
     }
 
     /** Returns the topics of one of these teams. Visits only the topics with its prefix. */

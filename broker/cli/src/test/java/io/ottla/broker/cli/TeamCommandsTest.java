@@ -8,15 +8,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.MetadataRequest;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -92,6 +102,42 @@ class TeamCommandsTest {
                 .contains("kind: KafkaTeam", "topicPrefix: pay.\n  owner: payments\n  maxPartitions: 4\n");
         ADMIN.run(0, "teams delete pay.");
         ann.run(0, "topics create pay.b --partitions 2");
+    }
+
+    @Test
+    void statusAndTheMetricsNameTheOwnerOfAGroupsTopic() throws Exception {
+        try (Ottla node = Ottla.start(Settings.builder()
+                        .temporaryData()
+                        .listen("localhost", 0)
+                        .set("ottla.metrics.listener", "localhost:0")
+                        .build());
+                Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrapServers()));
+                var producer = new KafkaProducer<>(
+                        Map.of("bootstrap.servers", node.bootstrapServers()),
+                        new StringSerializer(),
+                        new StringSerializer())) {
+            DeclaringUser.at(node)
+                    .applyWith(0, team("payments", "topicPrefix: pay.") + topic("pay.a", "partitions: 1"));
+            producer.send(new ProducerRecord<>("pay.a", 0, System.currentTimeMillis() - 600_000, "key", "old"))
+                    .get();
+            admin.alterConsumerGroupOffsets("audit", Map.of(new TopicPartition("pay.a", 0), new OffsetAndMetadata(0)))
+                    .all()
+                    .get();
+
+            assertThat(StatusRun.of(node.bootstrapServers(), "--json").output())
+                    .contains("\"group\":\"audit\",\"rack\":null,\"owner\":\"payments\"");
+            Await.until(() -> {
+                try (InputStream in = URI.create(
+                                "http://" + node.metricsEndpoint().orElseThrow() + "/metrics")
+                        .toURL()
+                        .openStream()) {
+                    String page = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+                    return page.contains("ottla_finding{kind=\"group-left-over\",level=\"note\",owner=\"payments\"} 1")
+                            && page.contains(
+                                    "ottla_group_lag_records{group=\"audit\",owner=\"payments\",topic=\"pay.a\"} 1");
+                }
+            });
+        }
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.ottla.broker.schemas.SchemaService;
 import io.ottla.broker.schemas.wiring.SchemaPart;
 import io.ottla.broker.status.ClusterState;
 import io.ottla.broker.status.Durability;
+import io.ottla.broker.status.Owners;
 import io.ottla.broker.status.rule.Status;
 import io.ottla.broker.tier.wiring.TierPart;
 import java.util.List;
@@ -55,7 +56,16 @@ public final class InspectedNode {
                         id == 0 ? signs : List.of()))
                 .toList();
         var state = new ClusterState(
-                0, "", brokers, Optional.empty(), List.of(), List.of(), List.of(), Durability.UNKNOWN, List.of());
+                0,
+                "",
+                brokers,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Durability.UNKNOWN,
+                List.of(),
+                Owners.NONE);
         return Status.of(state).findings().stream()
                 .map(one -> one.sentence() + ". " + one.cause())
                 .toList();

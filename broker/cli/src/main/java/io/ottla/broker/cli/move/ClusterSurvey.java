@@ -15,6 +15,7 @@ import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.status.ClusterState;
 import io.ottla.broker.status.Durability;
 import io.ottla.broker.status.Gap;
+import io.ottla.broker.status.Owners;
 import io.ottla.broker.status.survey.Survey.Purpose;
 import io.ottla.controller.configdef.ConfigSource;
 import io.ottla.controller.image.ConfigResource;
@@ -98,7 +99,8 @@ public final class ClusterSurvey {
                 List.of(),
                 List.of(),
                 Durability.UNKNOWN,
-                List.of());
+                List.of(),
+                Owners.NONE);
     }
 
     private static SortedMap<String, Short> levels(BrokerConnection broker) throws IOException {

@@ -24,17 +24,25 @@ import java.util.List;
  * @param cause the path of the page that shows the cause, such as {@code groups/billing}; null for the start page
  * @param why the cause in words; empty if the sentence says it all, as with {@code remedy}
  * @param command the arguments of {@code ottla}, as in a {@link Finding}
+ * @param owner as in a {@link Finding}; null for none
  */
 record Condition(
-        Kind kind, Level level, String sentence, String cause, String why, String remedy, List<String> command) {
+        Kind kind,
+        Level level,
+        String sentence,
+        String cause,
+        String why,
+        String remedy,
+        List<String> command,
+        String owner) {
     private static final String CLUSTER = "cluster";
 
     private Condition(Level level, String sentence, String cause) {
-        this(null, level, sentence, cause, "", "", List.of());
+        this(null, level, sentence, cause, "", "", List.of(), null);
     }
 
     static Condition warning(String sentence, String cause, String remedy, String... command) {
-        return new Condition(null, Level.WARNING, sentence, cause, "", remedy, List.of(command));
+        return new Condition(null, Level.WARNING, sentence, cause, "", remedy, List.of(command), null);
     }
 
     /** The only line of a page whose other facts may be outdated. */
@@ -71,7 +79,8 @@ record Condition(
                 pageOf(finding.subject()),
                 finding.cause(),
                 finding.remedy(),
-                finding.command());
+                finding.command(),
+                finding.owner().orElse(null));
     }
 
     private static String pageOf(Subject subject) {
@@ -104,6 +113,7 @@ record Condition(
                 .put("level", level.id())
                 .put("sentence", sentence)
                 .put("cause", cause)
+                .put("owner", owner)
                 .put("why", why)
                 .put("remedy", remedy)
                 .put("command", commands.of(command).orElse(null));

@@ -17,6 +17,7 @@ const sentence = it => (it.cause ? h('a', { href: `#/${it.cause}` }, plain(it.se
 const loginNote = command => command?.includes(' --command-config FILE') && h('p', { class: 'quiet' }, 'FILE stands for your client settings.')
 
 const remedy = it => (it.remedy ? h('div', { class: 'remedy' },
+  it.owner && h('p', null, quiet('Owner '), h('bdi', null, plain(it.owner))),
   h('p', null, it.why ? quiet(plain(it.why), ' ') : null, plain(it.remedy)), it.command && h('p', null, h('code', null, it.command)), loginNote(it.command)) : null)
 
 const lesser = it => [h('p', { class: `state ${it.level}` }, sentence(it)), remedy(it)]

@@ -34,7 +34,8 @@ public record ClusterState(
         List<Group> groups,
         List<Transaction> transactions,
         Durability durability,
-        List<Gap> gaps) {
+        List<Gap> gaps,
+        Owners owners) {
 
     public Stream<Partition> partitions() {
         return topics.stream().flatMap(topic -> topic.partitions().stream());
@@ -49,7 +50,8 @@ public record ClusterState(
         List<Broker> renewed = brokers.stream()
                 .map(one -> one.id() == brokerId ? one.withSigns(signs) : one)
                 .toList();
-        return new ClusterState(takenAtMs, clusterId, renewed, quorum, topics, groups, transactions, durability, gaps);
+        return new ClusterState(
+                takenAtMs, clusterId, renewed, quorum, topics, groups, transactions, durability, gaps, owners);
     }
 
     /** Replaces the refusals of one broker, which has surveyed the cluster without a connection to itself. */
@@ -57,7 +59,8 @@ public record ClusterState(
         List<Broker> renewed = brokers.stream()
                 .map(one -> one.id() == brokerId ? one.withRefusals(refusals) : one)
                 .toList();
-        return new ClusterState(takenAtMs, clusterId, renewed, quorum, topics, groups, transactions, durability, gaps);
+        return new ClusterState(
+                takenAtMs, clusterId, renewed, quorum, topics, groups, transactions, durability, gaps, owners);
     }
 
     /** This state without the keys of records, and without details of refusals, which may quote records or logins. */
@@ -72,7 +75,8 @@ public record ClusterState(
                 groups,
                 transactions,
                 durability,
-                gaps);
+                gaps,
+                owners);
     }
 
     /** The refusals of the active controller. There are none if it is also a broker, which tells them itself. */

@@ -45,7 +45,7 @@ final class GroupValues {
         for (Map.Entry<String, GroupLags.Lag> entry : byName.entrySet()) {
             GroupLags.Lag lag = entry.getValue();
             if (shown.contains(entry.getKey())) {
-                add(samples, lag, owners.ownerOf(lag.group(), lag.topic()));
+                add(samples, lag, owners.ownerOfGroup(lag.group()).or(() -> owners.ownerOf(lag.topic())));
             } else {
                 otherRecords += lag.records();
                 otherAgeMs = Math.max(otherAgeMs, lag.ageMs().orElse(0));

@@ -71,7 +71,8 @@ public record StatusJson(CommandLines commands) {
                 .putKnown("node", finding.subject().node())
                 .put("topic", finding.subject().topic())
                 .put("group", finding.subject().group())
-                .put("rack", finding.subject().rack());
+                .put("rack", finding.subject().rack())
+                .put("owner", finding.owner().orElse(null));
     }
 
     private static JsonObject gap(Gap gap) {

@@ -57,6 +57,7 @@ public record StatusText(CommandLines commands) {
             if (count > EXPLAINED_MAX) {
                 continue;
             }
+            finding.owner().ifPresent(owner -> lines.add("  Owner: " + owner));
             lines.add("  Cause: " + finding.cause());
             lines.add("  To do: " + finding.remedy());
             commands.of(finding.command()).ifPresent(command -> lines.add("    " + command));

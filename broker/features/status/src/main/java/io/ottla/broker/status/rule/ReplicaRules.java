@@ -94,9 +94,13 @@ final class ReplicaRules {
     /** Begins a finding whose sentence counts the partitions. */
     static Finding about(Kind kind, List<Partition> partitions, String rest) {
         return Finding.of(
-                kind,
-                Subject.ofTopic(ownFirst(partitions).getFirst().topic()),
-                some(partitions.size(), "partition") + " " + rest);
+                        kind,
+                        Subject.ofTopic(ownFirst(partitions).getFirst().topic()),
+                        some(partitions.size(), "partition") + " " + rest)
+                .concerning(partitions.stream()
+                        .map(one -> one.name().topic())
+                        .distinct()
+                        .toList());
     }
 
     /** The first sentence of a cause. */

@@ -56,6 +56,7 @@ final class SettingRules {
 
     private static Finding about(Kind kind, List<String> names, String rest, String cause) {
         return Finding.of(kind, Subject.ofTopic(names.getFirst()), some(names.size(), "topic") + " " + rest)
+                .concerning(names)
                 .because("This concerns " + Words.firstOf(names.getFirst(), names.size()) + ". " + cause);
     }
 

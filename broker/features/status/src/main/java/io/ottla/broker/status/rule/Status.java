@@ -32,6 +32,7 @@ public record Status(ClusterState state, List<Finding> findings) {
                         SpreadRules.apply(state),
                         ZoneRules.apply(state))
                 .flatMap(List::stream)
+                .map(finding -> finding.withOwnerAmong(state.owners()))
                 .sorted(Comparator.comparing(Finding::kind))
                 .toList();
         return new Status(state, findings);

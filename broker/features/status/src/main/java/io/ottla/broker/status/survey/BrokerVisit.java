@@ -24,6 +24,7 @@ import io.ottla.broker.status.ClusterState.Transaction;
 import io.ottla.broker.status.Gap;
 import io.ottla.broker.status.Silence;
 import io.ottla.broker.status.lag.Obstacles;
+import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.MalformedMessage;
 import io.ottla.wire.io.RawTaggedField;
@@ -43,6 +44,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Asks one broker about itself, and keeps the answers that it gets before a failure. Used by one thread at a time. */
 final class BrokerVisit {
@@ -70,7 +72,15 @@ final class BrokerVisit {
     private Optional<Silence> silence = Optional.empty();
 
     /** @param members empty for a group without members, and if they are unknown */
-    record Commits(Groups.Listed group, List<GroupOffsets.Row> rows, Optional<GroupMembers.Group> members) {}
+    record Commits(Groups.Listed group, List<GroupOffsets.Row> rows, Optional<GroupMembers.Group> members) {
+        /** The topics in which the group has offsets, and those that its members want. */
+        Set<String> topics() {
+            Stream<TopicPartition> wanted = members.stream().flatMap(known -> known.wantedPartitions(_ -> 1));
+            return Stream.concat(rows.stream().map(row -> row.offset().partition()), wanted)
+                    .map(TopicPartition::topic)
+                    .collect(Collectors.toSet());
+        }
+    }
 
     BrokerVisit(Entry.Member member, Identities identities, StoredLogs stored, ClientClock clock, Consumer<Gap> gaps) {
         this.stored = stored;

@@ -8,6 +8,7 @@ import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.OpenBroker;
 import io.ottla.broker.peer.client.Reassignments;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.TeamReport;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.peer.client.Transactions;
 import io.ottla.broker.status.ClusterState;
@@ -16,10 +17,12 @@ import io.ottla.broker.status.ClusterState.Group;
 import io.ottla.broker.status.ClusterState.Presence;
 import io.ottla.broker.status.ClusterState.Topic;
 import io.ottla.broker.status.Gap;
+import io.ottla.broker.status.Owners;
 import io.ottla.broker.status.Quorum;
 import io.ottla.broker.text.Words;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.team.Teams;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.MalformedMessage;
@@ -30,6 +33,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,6 +98,7 @@ public final class Survey {
             Future<Optional<Quorum>> quorum = threads.submit(this::quorum);
             Future<Map<TopicPartition, OngoingPartitionReassignment>> moves = threads.submit(() -> moves(quorum));
             Future<Boolean> hidesTransactions = threads.submit(() -> purpose != Purpose.STOP && hidesTransactions());
+            Future<Teams> teams = threads.submit(() -> purpose == Purpose.STOP ? Teams.NONE : teams());
             Identities identities = new Identities(dialer, entry);
             List<BrokerVisit> visits = all(
                     threads,
@@ -124,7 +129,8 @@ public final class Survey {
                     listed.flushes().durability(resultOf(defaults), brokers.size(), hidesNoTopic(brokers)),
                     gaps.stream()
                             .sorted(Comparator.comparing(Gap::part).thenComparing(Gap::sentence))
-                            .toList());
+                            .toList(),
+                    owners(resultOf(teams), visits));
         } catch (MissingApiException tooOld) {
             throw tooOld;
         } catch (IOException | MalformedMessage e) {
@@ -159,6 +165,27 @@ public final class Survey {
             broker.waitAtLeast(listTimeoutMs(entry.members().size()));
             return TopicSurvey.ask(broker, gaps::add);
         }
+    }
+
+    /** The findings matter more than their owners. */
+    private Teams teams() {
+        try {
+            return askEntry(broker -> TeamReport.ask(broker, TeamReport.Detail.LIMITS))
+                    .orElse(TeamReport.EMPTY)
+                    .owners();
+        } catch (IOException | MalformedMessage untold) {
+            return Teams.NONE;
+        }
+    }
+
+    private static Owners owners(Teams teams, List<BrokerVisit> visits) {
+        if (teams.all().isEmpty()) {
+            return Owners.NONE;
+        }
+        Map<String, Set<String>> topics = new HashMap<>();
+        visits.forEach(visit ->
+                visit.groups().forEach(group -> topics.put(group.group().id(), group.topics())));
+        return new Owners(teams, topics);
     }
 
     /** A broker needs seconds to list the partitions of a hundred brokers. */

@@ -25,7 +25,10 @@ public record FindingCounts(boolean isComplete, Map<Map<String, String>, Long> c
     }
 
     private static Map<String, String> labelsOf(Finding finding) {
-        return Map.of(
-                "kind", finding.kind().id(), "level", finding.kind().level().id());
+        String kind = finding.kind().id();
+        String level = finding.kind().level().id();
+        return finding.owner()
+                .map(owner -> Map.of("kind", kind, "level", level, "owner", owner))
+                .orElseGet(() -> Map.of("kind", kind, "level", level));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.status.ClusterState;
 import io.ottla.broker.status.Durability;
+import io.ottla.broker.status.Owners;
 import io.ottla.broker.status.rule.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -54,7 +55,8 @@ class HostileNamesTest {
                 List.of(group),
                 List.of(),
                 Durability.UNKNOWN,
-                List.of());
+                List.of(),
+                Owners.NONE);
 
         assertThat(new StatusText(COMMANDS).lines(Status.of(state)))
                 .startsWith("WARNING: Group a?[2J?b? is 1 record behind, by a minute or more")

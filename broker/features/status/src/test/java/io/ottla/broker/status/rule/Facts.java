@@ -14,6 +14,7 @@ import io.ottla.broker.status.Durability;
 import io.ottla.broker.status.Finding;
 import io.ottla.broker.status.Gap;
 import io.ottla.broker.status.Kind;
+import io.ottla.broker.status.Owners;
 import io.ottla.broker.status.Quorum;
 import io.ottla.broker.status.Silence;
 import io.ottla.broker.status.print.CommandLines;
@@ -36,6 +37,7 @@ public final class Facts {
     public final List<Group> groups = new ArrayList<>();
     final List<Transaction> transactions = new ArrayList<>();
     public final List<Gap> gaps = new ArrayList<>();
+    private Owners owners = Owners.NONE;
     public Optional<Quorum> quorum = voters(Quorum.State.CAUGHT_UP, Quorum.State.CAUGHT_UP, Quorum.State.CAUGHT_UP);
 
     private final Map<Integer, Broker> brokers = new TreeMap<>();
@@ -111,6 +113,11 @@ public final class Facts {
         return this;
     }
 
+    Facts ownedBy(Owners known) {
+        owners = known;
+        return this;
+    }
+
     public ClusterState state() {
         List<Broker> placed = brokers.values().stream()
                 .map(one -> new Broker(
@@ -124,7 +131,7 @@ public final class Facts {
                         cordoned.contains(one.id()),
                         refusals.getOrDefault(one.id(), List.of())))
                 .toList();
-        return new ClusterState(0, "c", placed, quorum, topics, groups, transactions, Durability.UNKNOWN, gaps);
+        return new ClusterState(0, "c", placed, quorum, topics, groups, transactions, Durability.UNKNOWN, gaps, owners);
     }
 
     List<Finding> findings() {
