@@ -40,7 +40,7 @@ public final class DynamicKeys {
 
     /** The keys in which Ottla's nodes and commands keep their state. */
     private static final Pattern STATE =
-            Pattern.compile("ottla\\.(tier\\.claimed|auto\\.min\\.insync\\.enable|schemas\\.deleted\\.epoch"
+            Pattern.compile("ottla\\.(tier\\.claimed|auto\\.min\\.insync\\.enable|schemas\\.deleted\\.epoch|team\\..+"
                     + "|balance\\.(cordoned|throttled|leader\\.surplus|settled\\.brokers|drained\\.\\d+)"
                     + "|mirror\\.[^.]+\\.(topics|groups|acls|throttle|cluster\\.id))");
 
