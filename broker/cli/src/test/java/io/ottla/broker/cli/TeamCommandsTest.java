@@ -125,7 +125,8 @@ class TeamCommandsTest {
                     .get();
 
             assertThat(StatusRun.of(node.bootstrapServers(), "--json").output())
-                    .contains("\"group\":\"audit\",\"rack\":null,\"owner\":\"payments\"");
+                    .contains("\"group\":\"audit\",\"rack\":null,\"owner\":\"payments\"")
+                    .doesNotContain("setting-ignored");
             Await.until(() -> {
                 try (InputStream in = URI.create(
                                 "http://" + node.metricsEndpoint().orElseThrow() + "/metrics")

@@ -28,6 +28,7 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.MalformedMessage;
 import io.ottla.wire.io.RawTaggedField;
+import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsTopic;
 import io.ottla.wire.message.DescribeShareGroupOffsetsResponse;
@@ -73,10 +74,10 @@ final class BrokerVisit {
 
     /** @param members empty for a group without members, and if they are unknown */
     record Commits(Groups.Listed group, List<GroupOffsets.Row> rows, Optional<GroupMembers.Group> members) {
-        /** The topics in which the group has offsets, and those that its members want. */
-        Set<String> topics() {
+        /** The topics in which the group has offsets, and those that its members want. Offsets may have only a topic's id. */
+        Set<String> topics(Map<Uuid, String> names) {
             Stream<TopicPartition> wanted = members.stream().flatMap(known -> known.wantedPartitions(_ -> 1));
-            return Stream.concat(rows.stream().map(row -> row.offset().partition()), wanted)
+            return Stream.concat(rows.stream().flatMap(row -> row.offset().named(names::get).stream()), wanted)
                     .map(TopicPartition::topic)
                     .collect(Collectors.toSet());
         }

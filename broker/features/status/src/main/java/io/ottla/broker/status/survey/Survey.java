@@ -26,6 +26,7 @@ import io.ottla.controller.team.Teams;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.MalformedMessage;
+import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.DescribeQuorumResponse.PartitionData;
 import io.ottla.wire.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
 import io.ottla.wire.message.MetadataResponse;
@@ -130,7 +131,7 @@ public final class Survey {
                     gaps.stream()
                             .sorted(Comparator.comparing(Gap::part).thenComparing(Gap::sentence))
                             .toList(),
-                    owners(resultOf(teams), visits));
+                    owners(resultOf(teams), visits, listed.metadata()));
         } catch (MissingApiException tooOld) {
             throw tooOld;
         } catch (IOException | MalformedMessage e) {
@@ -178,13 +179,15 @@ public final class Survey {
         }
     }
 
-    private static Owners owners(Teams teams, List<BrokerVisit> visits) {
+    private static Owners owners(Teams teams, List<BrokerVisit> visits, MetadataResponse metadata) {
         if (teams.all().isEmpty()) {
             return Owners.NONE;
         }
+        Map<Uuid, String> names = new HashMap<>();
+        metadata.topics().forEach(topic -> names.put(topic.topicId(), topic.name()));
         Map<String, Set<String>> topics = new HashMap<>();
         visits.forEach(visit ->
-                visit.groups().forEach(group -> topics.put(group.group().id(), group.topics())));
+                visit.groups().forEach(group -> topics.put(group.group().id(), group.topics(names))));
         return new Owners(teams, topics);
     }
 
