@@ -103,7 +103,7 @@ final class CommandCases {
                         "topics delete",
                         site -> site.ottla("topics delete --force "
                                 + batch(site, site.stock().addBatch()))),
-                plain("groups list", ""),
+                plain("groups list", "--no-wait"),
                 plain("groups", "--describe --json"),
                 new Case("groups describe", site -> site.ottla("groups describe " + site.each(50, " ", "group-#"))),
                 plain("groups describe", "busy"),
@@ -128,6 +128,7 @@ final class CommandCases {
                     setPassword(site, "add " + user).run();
                     return site.ottla("users remove --force " + user);
                 }),
+                plain("quotas list", ""),
                 plain("acls list", ""),
                 new Case(
                         "acls grant",

@@ -26,6 +26,7 @@
  *   ottla-cache-id      CacheWitness    after a run's first ledger       no      a kill counts as a power failure
  *   ottla-failed-sync   FailedSyncMark  when the disk fails              no      logs without flushes trust the cache
  *   ottla-clock         ClockFiles      start, then every ten minutes    yes     a lone broker trusts its clock
+ *   topic-use           UseFile         as topics are used               yes     their use is known from now on
  *   scrub-checkpoint    ScrubPosition   as the scrubber advances         yes     a new round begins
  *   metadata-spare      DiskWithSpare   after syncs of the metadata log  yes     it grows again
  *   run_ottla_remote_*  KafkaBarrier    while remote data is unexported  yes     Kafka can start

@@ -135,6 +135,10 @@ public final class PrivateTags {
     @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
     public static final int DELIVERIES = 15_072;
 
+    /** Asks a broker when its topics were last written and read. */
+    @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
+    public static final int TOPIC_USE = 15_073;
+
     /** Asks a broker for its traffic by user and client id. A response to {@link #ACTIVITY} has this field too. */
     @CarriedBy({DescribeClusterRequest.class, DescribeClusterResponse.class})
     public static final int TRAFFIC_BY_USER = 15_090;

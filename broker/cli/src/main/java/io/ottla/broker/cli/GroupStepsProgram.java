@@ -3,10 +3,13 @@ package io.ottla.broker.cli;
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.listing.GroupListing;
 import io.ottla.broker.cli.listing.GroupReport;
+import io.ottla.broker.cli.listing.Trends;
 import io.ottla.broker.cli.manage.GroupChanges;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.provision.offset.Reset;
 import io.ottla.broker.provision.offset.ResetTarget;
+import io.ottla.broker.status.print.StatusJson;
+import io.ottla.broker.status.print.StatusText;
 import io.ottla.broker.text.Times;
 import io.ottla.broker.text.option.Arguments;
 import io.ottla.broker.text.option.Option;
@@ -47,6 +50,9 @@ final class GroupStepsProgram extends ShortForm {
                     "--partition", "N", 0, Integer.MAX_VALUE, "Only these partitions of the named topics.")
             .commaSeparated();
 
+    private static final Option<Boolean> NO_WAIT =
+            Option.flag("--no-wait", "Does not wait 5 s for the trend of groups that are behind.");
+
     GroupStepsProgram(PrintStream out, PrintStream err) {
         super(out, err);
     }
@@ -69,7 +75,10 @@ final class GroupStepsProgram extends ShortForm {
         Usage delete = step("Deletes groups without members.")
                 .with(NAMES, DRY_RUN, force("Also deletes a group that has offsets."));
         return steps("Lists, describes, resets and deletes groups of all types.")
-                .step("list", step("Lists the groups, with their states and lags."))
+                .step(
+                        "list",
+                        step("Lists the groups, with their states, lags, trends and findings.")
+                                .with(NO_WAIT))
                 .step(
                         "describe",
                         step("Shows the offsets, lags and members of groups.").with(NAMES))
@@ -144,9 +153,10 @@ final class GroupStepsProgram extends ShortForm {
     private int list(Arguments parsed) throws IOException, InterruptedException {
         try (CommandClient client = connect(parsed)) {
             GroupListing listing = new GroupListing(client, ClientClock.REAL);
-            List<GroupReport> groups = listing.withOffsets();
-            output.table(GroupReport.listTable(groups));
-            output.json(() -> GroupReport.listJson(groups));
+            List<GroupReport> groups = listing.all();
+            Trends trends = Trends.of(listing, groups, ClientClock.REAL, !parsed.has(NO_WAIT));
+            output.table(GroupReport.listTable(groups, trends));
+            output.json(() -> GroupReport.listJson(groups, trends, new StatusJson(StatusProgram.commandLines(parsed))));
         }
         return ExitCode.OK;
     }
@@ -154,7 +164,7 @@ final class GroupStepsProgram extends ShortForm {
     private int describe(Arguments parsed, List<String> names) throws IOException, InterruptedException {
         try (CommandClient client = connect(parsed)) {
             GroupListing listing = new GroupListing(client, ClientClock.REAL);
-            List<GroupReport> groups = listing.describe(names);
+            List<GroupReport> groups = listing.explain(names);
             for (GroupReport group : groups) {
                 output.text(group == groups.getFirst() ? List.of() : List.of(""));
                 output.text(List.of(group.title()), List.of(Highlight.of(Colour.CYAN, "^[^,]+")));
@@ -163,8 +173,10 @@ final class GroupStepsProgram extends ShortForm {
                     output.text(List.of(""));
                     output.table(group.memberTable());
                 }
+                output.text(new StatusText(StatusProgram.commandLines(parsed))
+                        .lines(group.judgement().findings()));
             }
-            output.json(() -> GroupReport.detailsJson(groups));
+            output.json(() -> GroupReport.detailsJson(groups, new StatusJson(StatusProgram.commandLines(parsed))));
         }
         return ExitCode.OK;
     }

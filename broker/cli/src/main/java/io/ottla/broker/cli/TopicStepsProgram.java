@@ -2,15 +2,19 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.bin.undelete.Wish;
 import io.ottla.broker.cli.connect.CommandClient;
+import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.cli.listing.TopicListing;
 import io.ottla.broker.cli.listing.TopicOffsets;
 import io.ottla.broker.cli.listing.TopicTables;
+import io.ottla.broker.cli.listing.TopicUsage;
 import io.ottla.broker.cli.manage.BinChanges;
 import io.ottla.broker.cli.manage.TopicChanges;
 import io.ottla.broker.cli.manage.TopicEmptyings;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Topics.NewTopic;
 import io.ottla.broker.provision.plan.BriefRetention;
+import io.ottla.broker.text.Times;
+import io.ottla.broker.text.Words;
 import io.ottla.broker.text.option.Arguments;
 import io.ottla.broker.text.option.Option;
 import io.ottla.broker.text.option.Usage;
@@ -47,6 +51,12 @@ final class TopicStepsProgram extends ShortForm {
             Option.text("--as", "NAME", "The new name. By default the former one, or NAME-restored if that is taken.");
     private static final Option<Boolean> INTERNAL =
             Option.flag("--internal", "Also lists the topics of the coordinators.");
+
+    private static final Option<Long> UNUSED = Option.of(
+            "--unused",
+            "TIME",
+            Times::durationMs,
+            "Only the topics that are known to have had no write and no read for this long, such as 30d.");
 
     TopicStepsProgram(PrintStream out, PrintStream err) {
         super(out, err);
@@ -93,8 +103,8 @@ final class TopicStepsProgram extends ShortForm {
                 .step("undelete", undelete)
                 .step(
                         "list",
-                        step("Lists the topics, with the state of their replicas.")
-                                .with(INTERNAL))
+                        step("Lists the topics, with the state of their replicas, their sizes and their last use.")
+                                .with(INTERNAL, UNUSED))
                 .step(
                         "describe",
                         step("Shows the settings, partitions and offsets of topics.")
@@ -184,10 +194,30 @@ final class TopicStepsProgram extends ShortForm {
         try (CommandClient client = connect(parsed)) {
             TopicListing listing = new TopicListing(client);
             var topics = listing.find(topic -> withInternal || !topic.isInternal());
-            output.table(TopicTables.ofTopics(topics));
-            output.json(() -> listing.list(topics));
+            var usage = new TopicUsage(client, new Connector(security(parsed), TopicUsage.ANSWER_TIMEOUT_MS));
+            usage.failure().ifPresent(cause -> complain("some sizes and times are unknown: " + cause));
+            long nowMs = ClientClock.REAL.nowMs();
+            var shown = parsed.value(UNUSED)
+                    .map(spanMs -> unused(topics, usage, nowMs - spanMs))
+                    .orElse(topics);
+            output.table(TopicTables.ofTopics(shown, usage, nowMs));
+            output.json(() -> TopicListing.list(shown, usage));
+            return parsed.has(UNUSED) && usage.failure().isPresent() ? ExitCode.FAILED : ExitCode.OK;
         }
-        return ExitCode.OK;
+    }
+
+    private List<MetadataResponseTopic> unused(List<MetadataResponseTopic> topics, TopicUsage usage, long sinceMs) {
+        var idle = topics.stream()
+                .filter(topic -> !usage.useOf(topic).isUsedSince(sinceMs))
+                .toList();
+        var unused = idle.stream()
+                .filter(topic -> usage.useOf(topic).isUnusedSince(sinceMs))
+                .toList();
+        if (unused.size() < idle.size()) {
+            complain("left out " + Words.some(idle.size() - unused.size(), "topic")
+                    + " whose use is not known for that long");
+        }
+        return unused;
     }
 
     private int describe(Arguments parsed, List<String> names) throws IOException {

@@ -88,9 +88,9 @@ class GroupFormsTest {
     void aGroupIsListedAndDescribedWithItsLag() throws Exception {
         commitFourAndSix("shown");
 
-        assertThat(user.run(0, "groups list")).containsPattern("\nshown +classic +Empty +10\n");
+        assertThat(user.run(0, "groups list")).containsPattern("\nshown +classic +Empty +10 ");
         assertThat(user.run(0, "groups list --json"))
-                .contains("\"name\":\"shown\",\"type\":\"classic\",\"state\":\"Empty\",\"coordinator\":1,\"lag\":10}");
+                .contains("\"name\":\"shown\",\"type\":\"classic\",\"state\":\"Empty\",\"coordinator\":1,\"lag\":10,");
         assertThat(user.run(0, "groups describe shown"))
                 .startsWith("Group shown, classic, Empty, 0 members, lag 10\n")
                 .containsPattern("\norders +1 +6 +10 +4 +-\n");

@@ -217,7 +217,7 @@ class ListingTest {
             };
             GroupListing listing = new GroupListing(calls, clock);
 
-            var groups = isList ? listing.withOffsets() : listing.describe(List.of("@@readers"));
+            var groups = isList ? listing.all() : listing.describe(List.of("@@readers"));
 
             assertThat(isDown).isFalse();
             assertThat(groups.getFirst().title()).contains("@@readers", "lag 2");

@@ -114,11 +114,55 @@ class SameFindingsTest {
     }
 
     @Test
-    @Order(2)
+    @Order(3)
     void theConsoleCountsTheDeadLettersOfAllLeaders() throws Exception {
         groups.reject("lettered", Map.of("ottla.share.dead.letters.enable", "true"));
 
         await(() -> console("groups/lettered"), page -> page.contains("\"deadLetters\":33,"));
+    }
+
+    @Test
+    @Order(2)
+    void groupsListHasTheLagInTimeItsTrendAndTheSameFindings() throws Exception {
+        String json = CommandRun.of(
+                        GroupStepsProgram::new,
+                        "groups",
+                        "list",
+                        "--json",
+                        "--bootstrap-server=" + cluster.bootstrapServers())
+                .out();
+        List<Map<?, ?>> listed = objects(Json.object(json).get("groups"));
+
+        assertThat(listed)
+                .map(group -> group.get("name") + " " + group.get("lag") + " " + group.get("trend")
+                        + (group.get("lagMs") instanceof Number age ? " " + age.longValue() / 3_600_000 + "h" : ""))
+                .contains("healthy 0 keeps-up 0h", "hung null null", "partial null null", "stopped 2500 steady 1h");
+        assertThat(labels(listed.stream()
+                        .flatMap(group -> objects(group.get("findings")).stream())
+                        .toList()))
+                .isEqualTo(labels(findingsOfStatus().stream()
+                        .filter(one -> one.get("group") != null)
+                        .toList()));
+    }
+
+    @Test
+    @Order(2)
+    void quotasListShowsTheQuotaThatTheFindingNames() {
+        assertThat(CommandRun.of(
+                                QuotasProgram::new,
+                                "quotas",
+                                "list",
+                                "--bootstrap-server=" + cluster.bootstrapServers())
+                        .out())
+                .containsPattern("- +throttled-1 +- +consumer_byte_rate +1\\R");
+        assertThat(CommandRun.of(
+                                QuotasProgram::new,
+                                "quotas",
+                                "list",
+                                "--json",
+                                "--bootstrap-server=" + cluster.bootstrapServers())
+                        .out())
+                .contains("{\"entity\":{\"client-id\":\"throttled-1\"},\"limits\":{\"consumer_byte_rate\":1");
     }
 
     @Test

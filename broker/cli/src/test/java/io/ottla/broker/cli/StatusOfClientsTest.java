@@ -9,11 +9,16 @@ import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.peer.PeerAddress;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.status.use.UseField;
 import io.ottla.broker.text.json.Json;
+import io.ottla.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,6 +74,7 @@ class StatusOfClientsTest {
                         MODULE
                                 + "username=admin password=secret user_admin=secret user_guest=secret user_monitor=secret;")
                 .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                .set("ottla.metrics.listener", "localhost:0")
                 .set("super.users", "User:admin;User:ANONYMOUS")
                 .build());
         try (Admin admin = Admin.create(login("admin"))) {
@@ -184,6 +190,28 @@ class StatusOfClientsTest {
         assertThat(output.contains("They need Describe on the transactional id"))
                 .as(output)
                 .isEqualTo(isTold);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"admin, true", "monitor, false"})
+    void theUseOfATopicNeedsTheRightToDescribeIt(String user, boolean isTold) throws Exception {
+        as(user);
+        Endpoint at = broker.endpoints().getFirst();
+        var use = new Connector(ClientSecurity.read(folder.resolve(user)))
+                .askAny(List.of(new PeerAddress(at.host(), at.port())), one -> UseField.ask(one, ClientClock.REAL));
+
+        assertThat(use.orElseThrow().topics().isEmpty()).isNotEqualTo(isTold);
+    }
+
+    @Test
+    void aSingleNodeWithLoginsSurveysItselfForTheMetrics() {
+        URI page = URI.create("http://" + broker.metricsEndpoint().orElseThrow() + "/metrics");
+
+        Await.until(() -> {
+            try (InputStream text = page.toURL().openStream()) {
+                return new String(text.readAllBytes(), StandardCharsets.UTF_8).contains("ottla_findings_complete 1");
+            }
+        });
     }
 
     @ParameterizedTest

@@ -43,7 +43,7 @@ class TopicFormsTest {
         assertThat(user.run(0, "topics create orders -p 2 cleanup.policy=compact,delete"))
                 .isEqualTo("Created the topic orders with 2 partitions of 1 replica\n");
 
-        assertThat(user.run(0, "topics list")).containsPattern("\norders +2 +1 +in sync\n");
+        assertThat(user.run(0, "topics list")).containsPattern("\norders +2 +1 +in sync +0 KiB +none in .*\n");
         assertThat(user.run(0, "topics describe orders"))
                 .contains("\n  cleanup.policy=compact,delete\n")
                 .endsWith("1          1       1         1        0             0\n");

@@ -3,8 +3,13 @@ package io.ottla.broker.cli.listing;
 import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
+import io.ottla.broker.status.Finding;
+import io.ottla.broker.status.Kind;
+import io.ottla.broker.status.Level;
+import io.ottla.broker.status.print.StatusJson;
 import io.ottla.broker.text.Words;
 import io.ottla.broker.text.json.JsonObject;
+import io.ottla.broker.text.terminal.Colour;
 import io.ottla.broker.text.terminal.Table;
 import io.ottla.storage.TopicPartition;
 import java.util.ArrayList;
@@ -15,9 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** A group with its offsets, as JSON and in tables. A negative number is unknown. */
-public record GroupReport(GroupListing.Found found, List<GroupMembers.Member> members, List<Position> positions) {
+public record GroupReport(
+        GroupListing.Found found, List<GroupMembers.Member> members, List<Position> positions, Judgement judgement) {
 
     public record Position(TopicPartition partition, long offset, long endOffset, long lag) {}
 
@@ -33,16 +40,42 @@ public record GroupReport(GroupListing.Found found, List<GroupMembers.Member> me
             long unread = next < 0 || end < 0 ? -1 : Math.max(0, end - next);
             positions.add(new Position(partition, next, end, found.group().isShare() ? row.lag() : unread));
         });
-        return new GroupReport(found, members, positions);
+        return new GroupReport(found, members, positions, Judgement.NONE);
     }
 
-    /** The sum of the lags in the partitions with an offset. It is unknown if there are none, or if any is unknown. */
-    private long lag() {
-        List<Position> begun =
-                positions.stream().filter(position -> position.offset() >= 0).toList();
-        return begun.isEmpty() || begun.stream().anyMatch(position -> position.lag() < 0)
+    GroupReport with(Judgement made) {
+        return new GroupReport(found, members, positions, made);
+    }
+
+    String id() {
+        return found.group().id();
+    }
+
+    /** The partitions with an offset. */
+    List<Position> begun() {
+        return positions.stream().filter(position -> position.offset() >= 0).toList();
+    }
+
+    /** The sum of the lags in the partitions with an offset. It is unknown without any, and rather than a false 0. */
+    long lag() {
+        List<Position> begun = begun();
+        long sum = begun.stream().mapToLong(Position::lag).sum();
+        return begun.isEmpty()
+                        || begun.stream().anyMatch(position -> position.lag() < 0)
+                        || (sum == 0 && !judgement.isWhole())
                 ? -1
-                : begun.stream().mapToLong(Position::lag).sum();
+                : sum;
+    }
+
+    private String lagText() {
+        return (lag() < 0 || judgement.isWhole() ? "" : "at least ") + TopicTables.known(lag());
+    }
+
+    private String ageText() {
+        return judgement.lagMs().isEmpty()
+                ? "-"
+                : (judgement.hasAllAges() ? "" : "at least ")
+                        + Words.span(judgement.lagMs().getAsLong());
     }
 
     /** Brokers before Kafka 3.8 name no type. */
@@ -58,18 +91,46 @@ public record GroupReport(GroupListing.Found found, List<GroupMembers.Member> me
                 .put("coordinator", found.coordinator());
     }
 
-    public static JsonObject listJson(List<GroupReport> groups) {
-        return new JsonObject().put("groups", groups, group -> head(group.found).putKnown("lag", group.lag()));
-    }
-
-    public static JsonObject detailsJson(List<GroupReport> groups) {
+    public static JsonObject listJson(List<GroupReport> groups, Trends trends, StatusJson status) {
         return new JsonObject()
                 .put(
                         "groups",
                         groups,
-                        group -> head(group.found)
-                                .put("members", group.members, GroupReport::json)
-                                .put("offsets", group.positions, GroupReport::json));
+                        group -> group.summary(status)
+                                .put("trend", trends.of(group.id()).orElse(null))
+                                .put(
+                                        "lagPerS",
+                                        trends.lagPerS()
+                                                .getOrDefault(group.id(), Double.NaN)
+                                                .doubleValue()));
+    }
+
+    public static JsonObject detailsJson(List<GroupReport> groups) {
+        return new JsonObject().put("groups", groups, group -> group.withDetails(head(group.found)));
+    }
+
+    /** For groups with a {@link Judgement}. */
+    public static JsonObject detailsJson(List<GroupReport> groups, StatusJson status) {
+        return new JsonObject().put("groups", groups, group -> group.withDetails(group.summary(status)));
+    }
+
+    private JsonObject withDetails(JsonObject json) {
+        return json.put("members", members, GroupReport::json).put("offsets", positions, GroupReport::json);
+    }
+
+    private JsonObject summary(StatusJson status) {
+        List<String> partial = new ArrayList<>();
+        if (lag() >= 0 && !judgement.isWhole()) {
+            partial.add("lag");
+        }
+        if (judgement.lagMs().isPresent() && !judgement.hasAllAges()) {
+            partial.add("lagMs");
+        }
+        return head(found)
+                .putKnown("lag", lag())
+                .putKnown("lagMs", judgement.lagMs().orElse(-1))
+                .putTexts("atLeast", partial)
+                .put("findings", judgement.findings(), status::finding);
     }
 
     private static JsonObject json(GroupMembers.Member member) {
@@ -91,13 +152,24 @@ public record GroupReport(GroupListing.Found found, List<GroupMembers.Member> me
         return new JsonObject().put("topic", name.topic()).put("partition", name.partition());
     }
 
-    public static Table listTable(List<GroupReport> groups) {
-        Table table = new Table("GROUP", "TYPE", "STATE", "LAG");
+    public static Table listTable(List<GroupReport> groups, Trends trends) {
+        Table table = new Table("GROUP", "TYPE", "STATE", "LAG", "BEHIND BY", "TREND", "FINDINGS");
         for (GroupReport report : groups) {
             Groups.Listed group = report.found.group();
+            List<Kind> kinds = report.judgement.findings().stream()
+                    .map(Finding::kind)
+                    .distinct()
+                    .toList();
             table.add(
-                    Optional.empty(),
-                    List.of(group.id(), typeOf(group), group.state(), TopicTables.known(report.lag())));
+                    Optional.of(Colour.YELLOW).filter(_ -> kinds.stream().anyMatch(kind -> kind.level() != Level.NOTE)),
+                    List.of(
+                            group.id(),
+                            typeOf(group),
+                            group.state(),
+                            report.lagText(),
+                            report.ageText(),
+                            trends.textOf(group.id()),
+                            kinds.isEmpty() ? "-" : kinds.stream().map(Kind::id).collect(Collectors.joining(","))));
         }
         return table;
     }
@@ -105,7 +177,7 @@ public record GroupReport(GroupListing.Found found, List<GroupMembers.Member> me
     public String title() {
         Groups.Listed group = found.group();
         return "Group " + group.id() + ", " + typeOf(group) + ", " + group.state() + ", "
-                + Words.some(members.size(), "member") + (lag() < 0 ? "" : ", lag " + lag());
+                + Words.some(members.size(), "member") + (lag() < 0 ? "" : ", lag " + lagText());
     }
 
     /** Also has the assigned partitions in which the group has committed nothing. */

@@ -4,6 +4,7 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.status.use.Use;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.TopicPartition;
@@ -30,6 +31,17 @@ public record TopicListing(BrokerCalls brokers) {
 
     public JsonObject list(List<MetadataResponseTopic> topics) {
         return new JsonObject().put("topics", topics, TopicListing::head);
+    }
+
+    public static JsonObject list(List<MetadataResponseTopic> topics, TopicUsage usage) {
+        return new JsonObject().put("topics", topics, topic -> {
+            Use use = usage.useOf(topic);
+            return head(topic)
+                    .putKnown("sizeBytes", usage.sizeOf(topic))
+                    .putKnown("lastWrite", use.writeMs())
+                    .putKnown("lastRead", use.readMs())
+                    .putKnown("useKnownSince", use.knownSinceMs());
+        });
     }
 
     /** Returns these topics. Fails if a topic is missing or hidden. */

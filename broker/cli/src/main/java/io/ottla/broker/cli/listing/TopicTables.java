@@ -1,5 +1,7 @@
 package io.ottla.broker.cli.listing;
 
+import io.ottla.broker.status.use.Use;
+import io.ottla.broker.text.Words;
 import io.ottla.broker.text.terminal.Colour;
 import io.ottla.broker.text.terminal.Table;
 import io.ottla.storage.TopicPartition;
@@ -13,8 +15,8 @@ import java.util.stream.Collectors;
 public final class TopicTables {
     private TopicTables() {}
 
-    public static Table ofTopics(List<MetadataResponseTopic> topics) {
-        Table table = new Table("TOPIC", "PARTITIONS", "REPLICAS", "STATE");
+    public static Table ofTopics(List<MetadataResponseTopic> topics, TopicUsage usage, long nowMs) {
+        Table table = new Table("TOPIC", "PARTITIONS", "REPLICAS", "STATE", "SIZE", "LAST WRITE", "LAST READ");
         for (MetadataResponseTopic topic : topics) {
             var partitions = topic.partitions();
             var replicas = partitions.stream()
@@ -22,11 +24,27 @@ public final class TopicTables {
                     .distinct()
                     .sorted()
                     .toList();
+            long bytes = usage.sizeOf(topic);
+            Use use = usage.useOf(topic);
             table.add(
                     colourOf(partitions),
-                    List.of(topic.name(), partitions.size(), joined(replicas), stateOf(partitions)));
+                    List.of(
+                            topic.name(),
+                            partitions.size(),
+                            joined(replicas),
+                            stateOf(partitions),
+                            bytes < 0 ? "-" : Words.size(bytes),
+                            last(use, use.writeMs(), nowMs),
+                            last(use, use.readMs(), nowMs)));
         }
         return table;
+    }
+
+    private static String last(Use use, long timeMs, long nowMs) {
+        if (timeMs != Use.NONE) {
+            return Words.span(Math.max(0, nowMs - timeMs)) + (use.isKnown() ? " ago" : " ago, or later");
+        }
+        return use.isKnown() ? "none in " + Words.span(Math.max(0, nowMs - use.knownSinceMs())) : "-";
     }
 
     public static Table ofPartitions(MetadataResponseTopic topic, TopicOffsets offsets) {

@@ -312,7 +312,7 @@ final class GroupCensus implements AutoCloseable {
         if (groups.isEmpty()) {
             return Map.of();
         }
-        OffsetFetchRequest request = Obstacles.commitsWithLosses(groups);
+        OffsetFetchRequest request = GroupOffsets.commits(groups, Losses.WANTED);
         Map<String, List<Position>> committed = new HashMap<>();
         BrokerCalls limited = client.skippingAnswersAbove(copy.roomBytes() / DECODED_PER_BYTE);
         var answer = GroupOffsets.in(limited.ask(broker, request, OffsetFetchResponse.class));

@@ -108,6 +108,9 @@ final class Fetch {
 
     void start() {
         choose();
+        if (terms.isUse()) {
+            noteUses();
+        }
         if (wanted.isEmpty() && !context.hasSleepers() && !awaitsNewTopics()) {
             answer(List.of());
         } else {
@@ -390,6 +393,17 @@ final class Fetch {
             count(fetched);
         }
         reply.fetched(answer, 0);
+    }
+
+    /** A consumer that waits for records uses the topic too. Its session reads all partitions every few seconds. */
+    private void noteUses() {
+        String noted = null;
+        for (TopicPartition name : names) {
+            if (!name.topic().equals(noted)) {
+                noted = name.topic();
+                partitions.uses().read(noted, home.turn().nowMs());
+            }
+        }
     }
 
     private void count(List<FetchedRecords> fetched) {

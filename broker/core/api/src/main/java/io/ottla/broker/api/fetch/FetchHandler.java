@@ -14,6 +14,7 @@ import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.replica.FollowerId;
 import io.ottla.broker.data.replica.ReplicaBrokers;
+import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.net.dispatch.ApiHandler;
 import io.ottla.broker.net.dispatch.OwnCall;
 import io.ottla.broker.net.dispatch.Permit;
@@ -167,7 +168,8 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                 request.maxWaitMs(),
                 FetchQuota.NONE,
                 throttle,
-                context.access());
+                context.access(),
+                false);
     }
 
     /** True if a broker reads the registry's topic. Busy consumers that share its quota would stop the registry. */
@@ -195,7 +197,13 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                 request.maxWaitMs(),
                 hasQuota ? quotaOf(context, account) : FetchQuota.NONE,
                 throttle,
-                context.access());
+                context.access(),
+                isApplication(context));
+    }
+
+    /** The console, the commands and the brokers' own look-ups share one client id. */
+    private static boolean isApplication(RequestContext context) {
+        return !OwnCall.made(context) && !context.clientId().equals(RequestErrors.CONSOLE_CLIENT_ID);
     }
 
     private static Set<Uuid> withWaiting(RequestContext context, FetchRequest request, Isolation isolation) {

@@ -23,6 +23,7 @@ import java.util.Set;
  * @param quota the byte quota that the records are charged to
  * @param throttle limits the records for followers
  * @param access the rights of the client
+ * @param isUse true for an application, and false for brokers, the console and the look-ups of commands
  */
 record FetchTerms(
         FollowerId follower,
@@ -34,7 +35,8 @@ record FetchTerms(
         int maxWaitMs,
         FetchQuota quota,
         LeaderThrottle throttle,
-        Access access) {
+        Access access,
+        boolean isUse) {
     Isolation isolationIn(Partition partition) {
         return withWaiting.contains(partition.topicId()) ? Isolation.WITH_WAITING : isolation;
     }

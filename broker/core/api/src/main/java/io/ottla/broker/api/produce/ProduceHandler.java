@@ -192,6 +192,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
                         int item = part.place(i);
                         IncomingBatch batch = batches.get(item);
                         countClient(partitions.wiringOf(part.shard()), batch, context);
+                        partitions.uses().written(batch.partition().topic(), turn.nowMs());
                         shard.append(
                                 batch,
                                 context,

@@ -9,6 +9,7 @@ import io.ottla.broker.data.share.ShareTarget;
 import io.ottla.broker.data.share.ShareTerms;
 import io.ottla.broker.data.share.flight.Demand;
 import io.ottla.broker.data.share.session.ShareSession;
+import io.ottla.broker.data.traffic.TopicUses;
 import io.ottla.broker.data.zone.Zones;
 import io.ottla.broker.net.dispatch.Responder;
 import io.ottla.broker.net.dispatch.quota.ClientQuotas;
@@ -170,6 +171,9 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
     }
 
     private void fetchUnlessThrottled(ShareSession session, List<ShareTarget> targets) {
+        TopicUses uses = call.shares().partitions().uses();
+        targets.forEach(
+                target -> uses.read(target.name().topic(), call.context().receivedAtMs()));
         ShareTerms terms = new ShareTerms(
                 new Demand(request.maxRecords(), request.batchSize(), request.shareAcquireMode() == RECORD_LIMIT_MODE),
                 Math.min(request.minBytes(), maxBytes),

@@ -45,9 +45,10 @@ public record BatchSender(int nodeId, Partitions partitions, Optional<Remote> re
             ShardWiring wiring = partitions.wiringOf(to.partition());
             OwnReply reply =
                     new OwnReply(counting(to.partition().topic(), batch).andThen(then));
-            wiring.shard()
-                    .sendEvenIfFull(turn ->
-                            wiring.appends().append(to.partition(), to.topicId(), batch, ACKS_ALL, turn, reply));
+            wiring.shard().sendEvenIfFull(turn -> {
+                partitions.uses().written(to.partition().topic(), turn.nowMs());
+                wiring.appends().append(to.partition(), to.topicId(), batch, ACKS_ALL, turn, reply);
+            });
             return;
         }
         Optional<PeerAddress> leader =

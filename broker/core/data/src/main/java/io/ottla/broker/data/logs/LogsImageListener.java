@@ -189,6 +189,7 @@ public final class LogsImageListener {
     }
 
     private void delete(TopicImage topic, ClusterView before, ClusterView view) {
+        partitions.uses().forget(topic.name());
         if (partitions.traffic() != null) {
             partitions.traffic().forget(topic.name());
         }

@@ -1,6 +1,7 @@
 package io.ottla.broker.data.partition;
 
 import io.ottla.broker.data.replica.InSyncChanges;
+import io.ottla.broker.data.traffic.TopicUses;
 import io.ottla.broker.data.zone.Zones;
 import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.shard.SendBurst;
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
 public final class Partitions {
     private final Shards shards;
     private final List<ShardWiring> wirings;
+    private final TopicUses uses = new TopicUses();
     /** Counts what clients write and read. Null unless the metrics are served. */
     private volatile TopicTraffic traffic;
 
@@ -100,6 +102,10 @@ public final class Partitions {
     /** Counts what clients write and read; null unless the metrics are served. */
     public TopicTraffic traffic() {
         return traffic;
+    }
+
+    public TopicUses uses() {
+        return uses;
     }
 
     /** Reports the answers to readers from now on. Each {@link Partition} reports its own appends. */

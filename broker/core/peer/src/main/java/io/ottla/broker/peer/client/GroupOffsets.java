@@ -105,6 +105,13 @@ public record GroupOffsets(BrokerCalls brokers, int coordinator, String groupId,
     /** Reads the offsets of groups of any type, by their ids. Works with Kafka 2.1 and later. */
     public static Map<String, Reply<List<Row>>> ofAll(BrokerCalls brokers, int coordinator, List<Groups.Listed> listed)
             throws IOException {
+        return ofAll(brokers, coordinator, listed, List.of());
+    }
+
+    /** @param fields the tagged fields of each group in OffsetFetch */
+    public static Map<String, Reply<List<Row>>> ofAll(
+            BrokerCalls brokers, int coordinator, List<Groups.Listed> listed, List<RawTaggedField> fields)
+            throws IOException {
         Map<String, Reply<List<Row>>> rows = new HashMap<>();
         for (List<Groups.Listed> some : Parts.ofAtMost(GROUPS_OF_REQUEST_MAX, listed)) {
             List<String> shares = some.stream()
@@ -119,7 +126,7 @@ public record GroupOffsets(BrokerCalls brokers, int coordinator, String groupId,
                     .map(Groups.Listed::id)
                     .toList();
             while (!others.isEmpty()) {
-                var answered = commitsOf(brokers, coordinator, others);
+                var answered = commitsOf(brokers, coordinator, others, fields);
                 rows.putAll(answered);
                 others = others.subList(Math.clamp(answered.size(), 1, others.size()), others.size());
             }
@@ -130,8 +137,13 @@ public record GroupOffsets(BrokerCalls brokers, int coordinator, String groupId,
     /** Returns all groups, or only the first if the broker is older than Kafka 3.0. */
     public static Map<String, Reply<List<Row>>> commitsOf(BrokerCalls brokers, int coordinator, List<String> ids)
             throws IOException {
+        return commitsOf(brokers, coordinator, ids, List.of());
+    }
+
+    private static Map<String, Reply<List<Row>>> commitsOf(
+            BrokerCalls brokers, int coordinator, List<String> ids, List<RawTaggedField> fields) throws IOException {
         IntFunction<ApiMessage> request = version -> version >= FIRST_VERSION_WITH_MANY_GROUPS
-                ? commits(ids)
+                ? commits(ids, fields)
                 : new OffsetFetchRequest().groupId(ids.getFirst()).topics(null);
         return fetch(brokers, coordinator, ids.getFirst(), request);
     }
@@ -182,9 +194,17 @@ public record GroupOffsets(BrokerCalls brokers, int coordinator, String groupId,
 
     /** The request for all committed offsets of these groups. */
     public static OffsetFetchRequest commits(List<String> ids) {
+        return commits(ids, List.of());
+    }
+
+    /** @param fields the tagged fields of each group */
+    public static OffsetFetchRequest commits(List<String> ids, List<RawTaggedField> fields) {
         return new OffsetFetchRequest()
                 .groups(ids.stream()
-                        .map(id -> new OffsetFetchRequestGroup().groupId(id).topics(null))
+                        .map(id -> new OffsetFetchRequestGroup()
+                                .groupId(id)
+                                .topics(null)
+                                .unknownTaggedFields(fields))
                         .toList());
     }
 

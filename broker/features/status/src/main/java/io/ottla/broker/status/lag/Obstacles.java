@@ -2,11 +2,9 @@ package io.ottla.broker.status.lag;
 
 import io.ottla.broker.coordinator.group.offset.Losses;
 import io.ottla.broker.peer.client.BrokerCalls;
-import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.storage.TopicPartition;
-import io.ottla.wire.message.OffsetFetchRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,13 +39,6 @@ public final class Obstacles {
     public Obstacles(BrokerCalls brokers) {
         this.brokers = brokers;
         this.ages = new LagAges(new AskedLeaders(brokers), AGES_OF_ROUND);
-    }
-
-    /** The request for the committed offsets of these groups, and for their {@link Losses}. */
-    public static OffsetFetchRequest commitsWithLosses(List<String> groups) {
-        OffsetFetchRequest request = GroupOffsets.commits(groups);
-        request.groups().forEach(group -> group.unknownTaggedFields(Losses.WANTED));
-        return request;
     }
 
     /** Begins a round, and forgets the obstacles of the last one. */

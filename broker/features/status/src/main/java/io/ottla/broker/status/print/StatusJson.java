@@ -59,7 +59,7 @@ public record StatusJson(CommandLines commands) {
                 .put("notSeen", check.gaps(), StatusJson::gap);
     }
 
-    private JsonObject finding(Finding finding) {
+    public JsonObject finding(Finding finding) {
         return new JsonObject()
                 .put("kind", finding.kind().id())
                 .put("level", finding.kind().level().id())

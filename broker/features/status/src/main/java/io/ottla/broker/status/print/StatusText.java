@@ -41,6 +41,11 @@ public record StatusText(CommandLines commands) {
         return withDetails(lines, status.findings(), status.state().gaps());
     }
 
+    /** Each finding begins with an empty line. */
+    public List<String> lines(List<Finding> findings) {
+        return withDetails(List.of(), findings, List.of());
+    }
+
     public List<String> lines(StopCheck check) {
         return withDetails(List.of(check.verdict()), check.obstacles(), check.gaps());
     }

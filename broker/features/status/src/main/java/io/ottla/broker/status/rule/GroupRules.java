@@ -39,34 +39,40 @@ final class GroupRules {
     }
 
     static List<Finding> apply(ClusterState state) {
-        return new GroupRules(state).findings();
-    }
-
-    private List<Finding> findings() {
-        ToLongFunction<Group> unknown = group -> group.readers().uncommitted().records();
-        ToLongFunction<Group> missed = group -> group.missed().offsets();
-        return Stream.of(
-                        limited(causes.waitingLetters().stream().map(GroupRules::lettersWait)),
-                        ofEach(group -> !group.readers().obstacles().isEmpty(), Group::lag, GroupRules::stuck),
-                        ofEach(GroupRules::isBehind, Group::lag, group -> behind(Kind.GROUP_BEHIND, group)),
-                        ofEach(GroupRules::isLeftOver, Group::lag, group -> behind(Kind.GROUP_LEFT_OVER, group)),
-                        ofEach(GroupRules::failsToBegin, unknown, group -> uncommitted(Kind.GROUP_UNCOMMITTED, group)),
-                        ofEach(GroupRules::isInDoubt, unknown, group -> uncommitted(Kind.LAG_UNKNOWN, group)),
-                        ofEach(group -> missed.applyAsLong(group) > 0, missed, GroupRules::missedRecords))
+        return new GroupRules(state)
+                .byKind()
+                .map(GroupRules::limited)
                 .flatMap(List::stream)
                 .toList();
     }
 
-    /** The group with the most records comes first. */
-    private List<Finding> ofEach(Predicate<Group> isHit, ToLongFunction<Group> records, Function<Group, Finding> rule) {
-        return limited(groups.stream()
-                .filter(isHit)
-                .sorted(Comparator.comparingLong(records).reversed())
-                .map(rule));
+    static List<Finding> unlimited(ClusterState state) {
+        return new GroupRules(state).byKind().flatMap(List::stream).toList();
     }
 
-    private static List<Finding> limited(Stream<Finding> findings) {
-        List<Finding> all = findings.toList();
+    private Stream<List<Finding>> byKind() {
+        ToLongFunction<Group> unknown = group -> group.readers().uncommitted().records();
+        ToLongFunction<Group> missed = group -> group.missed().offsets();
+        return Stream.of(
+                causes.waitingLetters().stream().map(GroupRules::lettersWait).toList(),
+                ofEach(group -> !group.readers().obstacles().isEmpty(), Group::lag, GroupRules::stuck),
+                ofEach(GroupRules::isBehind, Group::lag, group -> behind(Kind.GROUP_BEHIND, group)),
+                ofEach(GroupRules::isLeftOver, Group::lag, group -> behind(Kind.GROUP_LEFT_OVER, group)),
+                ofEach(GroupRules::failsToBegin, unknown, group -> uncommitted(Kind.GROUP_UNCOMMITTED, group)),
+                ofEach(GroupRules::isInDoubt, unknown, group -> uncommitted(Kind.LAG_UNKNOWN, group)),
+                ofEach(group -> missed.applyAsLong(group) > 0, missed, GroupRules::missedRecords));
+    }
+
+    /** The group with the most records comes first. */
+    private List<Finding> ofEach(Predicate<Group> isHit, ToLongFunction<Group> records, Function<Group, Finding> rule) {
+        return groups.stream()
+                .filter(isHit)
+                .sorted(Comparator.comparingLong(records).reversed())
+                .map(rule)
+                .toList();
+    }
+
+    private static List<Finding> limited(List<Finding> all) {
         if (all.size() <= FINDINGS_MAX) {
             return all;
         }

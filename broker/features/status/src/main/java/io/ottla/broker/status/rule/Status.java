@@ -8,8 +8,10 @@ import io.ottla.broker.status.Kind;
 import io.ottla.broker.status.Level;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +38,16 @@ public record Status(ClusterState state, List<Finding> findings) {
                 .sorted(Comparator.comparing(Finding::kind))
                 .toList();
         return new Status(state, findings);
+    }
+
+    /** The findings about the groups of a state, by the group's id. */
+    public static Map<String, List<Finding>> ofGroups(ClusterState state) {
+        return Stream.of(SignRules.apply(state), GroupRules.unlimited(state))
+                .flatMap(List::stream)
+                .filter(finding -> finding.subject().group() != null)
+                .map(finding -> finding.withOwnerAmong(state.owners()))
+                .sorted(Comparator.comparing(Finding::kind))
+                .collect(Collectors.groupingBy(finding -> finding.subject().group()));
     }
 
     public Status without(Set<Kind> ignored) {

@@ -5,6 +5,7 @@ import io.ottla.broker.api.sign.Sign;
 import io.ottla.broker.api.sign.Signs;
 import io.ottla.broker.api.sign.SignsField;
 import io.ottla.broker.coordinator.group.classic.state.ConsumerMetadata;
+import io.ottla.broker.coordinator.group.offset.Losses;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
@@ -23,12 +24,9 @@ import io.ottla.broker.status.ClusterState.Presence;
 import io.ottla.broker.status.ClusterState.Transaction;
 import io.ottla.broker.status.Gap;
 import io.ottla.broker.status.Silence;
-import io.ottla.broker.status.lag.Obstacles;
-import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.MalformedMessage;
 import io.ottla.wire.io.RawTaggedField;
-import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsTopic;
 import io.ottla.wire.message.DescribeShareGroupOffsetsResponse;
@@ -45,7 +43,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Asks one broker about itself, and keeps the answers that it gets before a failure. Used by one thread at a time. */
 final class BrokerVisit {
@@ -71,17 +68,6 @@ final class BrokerVisit {
     private boolean withholdsSigns;
     private boolean isCordoned;
     private Optional<Silence> silence = Optional.empty();
-
-    /** @param members empty for a group without members, and if they are unknown */
-    record Commits(Groups.Listed group, List<GroupOffsets.Row> rows, Optional<GroupMembers.Group> members) {
-        /** The topics in which the group has offsets, and those that its members want. Offsets may have only a topic's id. */
-        Set<String> topics(Map<Uuid, String> names) {
-            Stream<TopicPartition> wanted = members.stream().flatMap(known -> known.wantedPartitions(_ -> 1));
-            return Stream.concat(rows.stream().flatMap(row -> row.offset().named(names::get).stream()), wanted)
-                    .map(TopicPartition::topic)
-                    .collect(Collectors.toSet());
-        }
-    }
 
     BrokerVisit(Entry.Member member, Identities identities, StoredLogs stored, ClientClock clock, Consumer<Gap> gaps) {
         this.stored = stored;
@@ -223,7 +209,7 @@ final class BrokerVisit {
                 .collect(Collectors.partitioningBy(Groups.Listed::isShare));
         for (List<Groups.Listed> some : Parts.ofAtMost(GROUPS_OF_REQUEST, byIsShare.get(false))) {
             readMembers(broker, some);
-            var request = Obstacles.commitsWithLosses(ids(some));
+            var request = GroupOffsets.commits(ids(some), Losses.WANTED);
             add(some, GroupOffsets.in(broker.ask(BrokerCalls.ANY, request, OffsetFetchResponse.class)));
         }
         for (List<Groups.Listed> some : Parts.ofAtMost(GROUPS_OF_REQUEST, byIsShare.get(true))) {

@@ -54,7 +54,7 @@ final class LagSurvey {
     /** One record from the future makes all later ones look young. So this many of the largest such lags are checked. */
     private static final int SAMPLES_MAX = 10;
 
-    private final List<BrokerVisit.Commits> groups;
+    private final List<Commits> groups;
     private final long nowMs;
     private final Consumer<Gap> gaps;
     private final Map<Integer, List<Reader>> byLeader = new HashMap<>();
@@ -133,7 +133,7 @@ final class LagSurvey {
         }
     }
 
-    LagSurvey(List<BrokerVisit.Commits> groups, MetadataResponse metadata, long nowMs, Consumer<Gap> gaps) {
+    LagSurvey(List<Commits> groups, MetadataResponse metadata, long nowMs, Consumer<Gap> gaps) {
         this.groups = groups;
         this.nowMs = nowMs;
         this.gaps = gaps;
@@ -151,7 +151,7 @@ final class LagSurvey {
     }
 
     /** The partitions in which a group has an offset, and those that its consumers ask for. */
-    private Collection<Reader> readersOf(BrokerVisit.Commits commits) {
+    private Collection<Reader> readersOf(Commits commits) {
         Groups.Listed group = commits.group();
         Optional<Set<TopicPartition>> assigned = commits.members()
                 .filter(LagSurvey::isStable)
@@ -281,7 +281,7 @@ final class LagSurvey {
                 .toList();
     }
 
-    private static Group group(BrokerVisit.Commits commits, Lag lag) {
+    private static Group group(Commits commits, Lag lag) {
         Groups.Listed group = commits.group();
         List<Readers.Client> clients = commits.members().stream()
                 .flatMap(known -> known.members().stream())

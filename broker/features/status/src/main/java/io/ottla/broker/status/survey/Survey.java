@@ -8,7 +8,6 @@ import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.OpenBroker;
 import io.ottla.broker.peer.client.Reassignments;
 import io.ottla.broker.peer.client.Reply;
-import io.ottla.broker.peer.client.TeamReport;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.peer.client.Transactions;
 import io.ottla.broker.status.ClusterState;
@@ -17,7 +16,6 @@ import io.ottla.broker.status.ClusterState.Group;
 import io.ottla.broker.status.ClusterState.Presence;
 import io.ottla.broker.status.ClusterState.Topic;
 import io.ottla.broker.status.Gap;
-import io.ottla.broker.status.Owners;
 import io.ottla.broker.status.Quorum;
 import io.ottla.broker.text.Words;
 import io.ottla.controller.access.Operation;
@@ -26,7 +24,6 @@ import io.ottla.controller.team.Teams;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.MalformedMessage;
-import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.DescribeQuorumResponse.PartitionData;
 import io.ottla.wire.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
 import io.ottla.wire.message.MetadataResponse;
@@ -34,7 +31,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,7 +127,12 @@ public final class Survey {
                     gaps.stream()
                             .sorted(Comparator.comparing(Gap::part).thenComparing(Gap::sentence))
                             .toList(),
-                    owners(resultOf(teams), visits, listed.metadata()));
+                    GroupSurvey.owners(
+                            resultOf(teams),
+                            visits.stream()
+                                    .flatMap(visit -> visit.groups().stream())
+                                    .toList(),
+                            listed.metadata()));
         } catch (MissingApiException tooOld) {
             throw tooOld;
         } catch (IOException | MalformedMessage e) {
@@ -168,27 +169,12 @@ public final class Survey {
         }
     }
 
-    /** The findings matter more than their owners. */
     private Teams teams() {
         try {
-            return askEntry(broker -> TeamReport.ask(broker, TeamReport.Detail.LIMITS))
-                    .orElse(TeamReport.EMPTY)
-                    .owners();
+            return askEntry(GroupSurvey::teams);
         } catch (IOException | MalformedMessage untold) {
             return Teams.NONE;
         }
-    }
-
-    private static Owners owners(Teams teams, List<BrokerVisit> visits, MetadataResponse metadata) {
-        if (teams.all().isEmpty()) {
-            return Owners.NONE;
-        }
-        Map<Uuid, String> names = new HashMap<>();
-        metadata.topics().forEach(topic -> names.put(topic.topicId(), topic.name()));
-        Map<String, Set<String>> topics = new HashMap<>();
-        visits.forEach(visit ->
-                visit.groups().forEach(group -> topics.put(group.group().id(), group.topics(names))));
-        return new Owners(teams, topics);
     }
 
     /** A broker needs seconds to list the partitions of a hundred brokers. */

@@ -8,7 +8,6 @@ import io.ottla.broker.part.Broker;
 import io.ottla.broker.status.lag.QueueSums;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
-import io.ottla.controller.image.TopicImage;
 import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.io.Uuid;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 
 /** Tells the {@link QueueSums} of a group to a user who may describe it, for the topics that the user may describe. */
 record DeliveriesQuestion(Broker broker) implements OwnQuestion {
@@ -36,10 +34,7 @@ record DeliveriesQuestion(Broker broker) implements OwnQuestion {
         if (!access.sees(Operation.DESCRIBE, ResourceKind.GROUP, groupId)) {
             return CompletableFuture.completedFuture(List.of());
         }
-        Set<Uuid> topics = broker.partitions().views().current().image().topics().all().stream()
-                .filter(topic -> access.sees(Operation.DESCRIBE, ResourceKind.TOPIC, topic.name()))
-                .map(TopicImage::id)
-                .collect(Collectors.toSet());
+        Set<Uuid> topics = VisibleIds.of(broker, access);
         return broker.sharePartitions()
                 .map(SharePartitions::figures)
                 .orElseGet(() -> CompletableFuture.completedFuture(List.of()))

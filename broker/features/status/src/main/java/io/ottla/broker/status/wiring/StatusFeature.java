@@ -23,6 +23,7 @@ public final class StatusFeature implements Feature {
         List<BrokerPart> parts = new ArrayList<>(accounting.stream().toList());
         parts.add(new ActivityPart(node, accounting));
         parts.add(new FindingsPart(node));
+        parts.add(new UsePart(node));
         return parts;
     }
 }
