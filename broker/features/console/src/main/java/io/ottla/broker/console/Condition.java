@@ -41,8 +41,9 @@ record Condition(
         this(null, level, sentence, cause, "", "", List.of(), null);
     }
 
-    static Condition warning(String sentence, String cause, String remedy, String... command) {
-        return new Condition(null, Level.WARNING, sentence, cause, "", remedy, List.of(command), null);
+    /** A hint from the console's own rates and counts. It is a note, so that the page has the level of the status. */
+    static Condition hint(String sentence, String cause, String remedy, String... command) {
+        return new Condition(null, Level.NOTE, sentence, cause, "", remedy, List.of(command), null);
     }
 
     /** The only line of a page whose other facts may be outdated. */
@@ -61,7 +62,7 @@ record Condition(
         List<Condition> all = new ArrayList<>();
         status.findings().forEach(finding -> all.add(of(finding)));
         surveyed.gaps().forEach(gap -> all.add(new Condition(Level.NOTE, "Not seen: " + gap.sentence(), null)));
-        all.addAll(ownWarnings(snapshot));
+        all.addAll(ownLines(snapshot));
         all.sort(Comparator.comparing(Condition::level).reversed());
         if (all.isEmpty() || all.getFirst().level() == Level.NOTE) {
             long repairs = findings.count(ReplicaStatus.State.REPAIRED);
@@ -95,16 +96,16 @@ record Condition(
         return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    private static List<Condition> ownWarnings(Snapshot snapshot) {
-        List<Condition> warnings = new ArrayList<>();
+    private static List<Condition> ownLines(Snapshot snapshot) {
+        List<Condition> lines = new ArrayList<>();
         if (!snapshot.groupsMissing().isEmpty()) {
-            warnings.add(new Condition(Level.WARNING, "Groups may be missing: " + snapshot.groupsMissing(), CLUSTER));
+            lines.add(new Condition(Level.WARNING, "Groups may be missing: " + snapshot.groupsMissing(), CLUSTER));
         }
         snapshot.imbalance()
-                .ifPresent(sentence -> warnings.add(
-                        warning(sentence, CLUSTER, "Even them out:", "balance", "--apply", Finding.CONNECTION)));
-        Strain.heat(snapshot.topics().values()).ifPresent(warnings::add);
-        return warnings;
+                .ifPresent(sentence ->
+                        lines.add(hint(sentence, CLUSTER, "Even them out:", "balance", "--apply", Finding.CONNECTION)));
+        Strain.heat(snapshot.topics().values()).ifPresent(lines::add);
+        return lines;
     }
 
     JsonObject toJson(CommandLines commands) {

@@ -21,7 +21,7 @@ final class Strain {
         return topics.stream()
                 .filter(topic -> !topic.isInternal() && topic.partitions().size() > 1 && isHot(topic))
                 .max(Comparator.comparingDouble(Snapshot.Topic::recordsPerS))
-                .map(topic -> Condition.warning(
+                .map(topic -> Condition.hint(
                         heatSentence(topic),
                         "topics/" + topic.name(),
                         "This names its keys and clients, and what helps:",

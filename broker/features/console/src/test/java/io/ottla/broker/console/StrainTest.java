@@ -33,12 +33,12 @@ class StrainTest {
     }
 
     @Test
-    void theConsolesOwnWarningsComeBetweenThoseOfStatusAndItsNotes() {
+    void theConsolesOwnHintsComeAfterTheFindingsOfStatus() {
         List<Condition> conditions = conditions(false, Snapshot.Sight.ALL);
 
         assertThat(conditions)
                 .map(Condition::cause)
-                .containsExactly("groups/slow", "cluster", "topics/t", "groups/left");
+                .containsExactly("groups/slow", "groups/left", "cluster", "topics/t");
         assertThat(conditions)
                 .map(Condition::sentence)
                 .contains(
