@@ -2,11 +2,11 @@ package io.ottla.bench.rest;
 
 import io.ottla.bench.proc.ProcessUsage;
 import io.ottla.broker.node.TemporaryFolders;
+import io.ottla.compat.process.ClusterBuilder;
 import io.ottla.compat.process.NodeSecurity;
 import io.ottla.compat.process.OttlaProcess;
-import io.ottla.compat.process.Target;
+import io.ottla.compat.process.ProcessCluster;
 import io.ottla.compat.process.TargetKind;
-import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.process.TlsSockets;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
@@ -57,20 +57,21 @@ public final class RestCosts implements Callable<Integer> {
                 NodeSecurity.strictest(certificates, List.of(TargetKind.OTTLA)).withAcls();
         String proxy = "127.0.0.1:" + FreePorts.pick();
         String console = "127.0.0.1:" + FreePorts.pick();
-        TargetSettings settings = security.secure(TargetSettings.in(folder))
-                .with(OttlaProcess.DEFAULTS_KEY, "ottla")
-                .with("auto.create.topics.enable", "true")
-                .with("num.partitions", "6")
-                .with("ottla.rest.listener", proxy)
-                .with("ottla.console.listener", console);
+        ClusterBuilder oneNode = ProcessCluster.in(folder)
+                .size(1)
+                .security(security)
+                .set(OttlaProcess.DEFAULTS_KEY, "ottla")
+                .set("auto.create.topics.enable", "true")
+                .set("num.partitions", "6")
+                .set("ottla.rest.listener", proxy)
+                .set("ottla.console.listener", console);
         boolean areGoalsMet = true;
-        try (Target broker = TargetKind.OTTLA.create(settings)) {
-            broker.start();
+        try (ProcessCluster cluster = oneNode.start()) {
             SSLSocketFactory tls =
                     TlsSockets.contextTrusting(certificates.resolve("ca.pem")).getSocketFactory();
             System.out.println("| request | records a second | CPU time for a record, µs |\n|---|---:|---:|");
             for (Post post : posts("https://" + proxy, "https://" + console)) {
-                areGoalsMet &= measure(post, tls, broker.pid());
+                areGoalsMet &= measure(post, tls, cluster.node(1).pid());
             }
         }
         TemporaryFolders.delete(List.of(folder));
