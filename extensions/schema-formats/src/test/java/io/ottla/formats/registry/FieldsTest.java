@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.formats.avro.AvroFormat;
 import io.ottla.formats.json.JsonFormat;
 import io.ottla.formats.protobuf.ProtobufFormat;
-import io.ottla.registry.format.Footprint;
 import io.ottla.registry.format.Format;
-import io.ottla.registry.format.Source;
+import io.ottla.registry.image.Contract;
+import io.ottla.registry.image.Schema;
+import io.ottla.registry.parse.Parser;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -15,14 +16,13 @@ import org.junit.jupiter.api.Test;
 /** Tests the fields that each format gives the columns of a table. Apostrophes stand for quotes. */
 class FieldsTest {
     private static List<String> fields(Format format, String text) throws Exception {
-        return format
-                .parse(Source.of(text.replace('\'', '"')), Format.Strictness.STRICT, Footprint.unlimited())
-                .fields(Optional.empty())
-                .stream()
-                .map(field -> (field.name() + " " + field.type() + " " + field.absence() + " "
-                                + field.implied().orElse(""))
-                        .strip())
-                .toList();
+        Schema schema = new Schema(format.type(), text.replace('\'', '"'), List.of(), Contract.NONE);
+        return new Parser(List.of(format))
+                .parse(schema, ".", _ -> Optional.empty()).fields(Optional.empty()).stream()
+                        .map(field -> (field.name() + " " + field.type() + " " + field.absence() + " "
+                                        + field.implied().orElse(""))
+                                .strip())
+                        .toList();
     }
 
     @Test

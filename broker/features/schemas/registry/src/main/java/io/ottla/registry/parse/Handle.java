@@ -2,6 +2,7 @@ package io.ottla.registry.parse;
 
 import io.ottla.registry.format.Direction;
 import io.ottla.registry.format.Effort;
+import io.ottla.registry.format.Field;
 import io.ottla.registry.format.Incompatibility;
 import io.ottla.registry.format.JsonForm;
 import io.ottla.registry.format.ParsedSchema;
@@ -94,6 +95,11 @@ final class Handle implements ParsedSchema {
             schema.check(payload);
             return null;
         });
+    }
+
+    @Override
+    public List<Field> fields(Optional<String> message) {
+        return heap.inTurn(this, schema -> schema.fields(message));
     }
 
     @Override
