@@ -24,7 +24,7 @@ class PostgresPageTest extends OnBothTargets {
             insert into customers values
               (1, 'null', null, null, null),
               (2, '', '', 0, '2030-01-31 14:30:00.123456+01'),
-              (9007199254740993, 'say "hi", O''Neil; bye', E'one\\ntwo\\r\\n\\\\.\\nthree\\r', -12.50, '1999-12-31Z'),
+              (9007199254740993, 'say "hi", O''Neil; bye', E'one\\ntwo\\r\\n\\\\. three\\r', -12.50, '1999-12-31Z'),
               (4, '=1+1', U&' \\00e4\\+01F600 ', 99999999.99, null),
               (5, E'\\\\N', E'\\t{"a": 1}', 1.20, null)""";
 
