@@ -26,7 +26,7 @@ const declaredNote = change => h('span', { class: 'warning' }, `The next start b
  * `preview` shows the broker's plan for that wish, and `outcome` says what was done. A change that ends its page names the `next` one.
  * Such a change has a red button, like one that `isFinal`. `secrets` (if any) reads the fields that only the confirmation sends.
  * `returnsWith` (if any) tells how a declared thing returns after its removal.
- * The dialog itself shows a plan's `warnings`, and its confirmation then says "anyway".
+ * The dialog itself shows a plan's `warnings`, and its confirmation then says "anyway". So it does if `isRisky` (if any) holds for the plan.
  */
 class Dialog {
   last = new LastAction(() => {
@@ -80,7 +80,7 @@ class Dialog {
       const shown = JSON.parse(plan)
       const { declared, warnings = [] } = shown
       const confirm = h('button', { type: 'button', class: this.change.next || this.change.isFinal ? 'main final' : 'main', onclick: () => this.apply(plan) },
-        this.change.verb, (declared || warnings.length > 0) && ' anyway')
+        this.change.verb, (declared || warnings.length > 0 || this.change.isRisky?.(shown)) && ' anyway')
       this.plan.replaceChildren(h('p', null, declared && declaredNote(this.change)), ...this.change.preview(shown, wish),
         ...warnings.map(warning => h('p', { class: 'warning' }, plain(warning))),
         h('p', { class: 'actions' }, button('Back', this.showForm), confirm))
