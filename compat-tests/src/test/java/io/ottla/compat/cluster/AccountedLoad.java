@@ -1,14 +1,14 @@
 package io.ottla.compat.cluster;
 
-import java.util.ArrayList;
-import java.util.concurrent.ConcurrentHashMap;
+import io.ottla.compat.clients.Clients;
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import io.ottla.compat.clients.Clients;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -53,7 +53,8 @@ final class AccountedLoad implements AutoCloseable {
     }
 
     private void produce() {
-        Map<String, Object> settings = Map.of("transactional.id", "load", "request.timeout.ms", 10_000, "delivery.timeout.ms", 15_000);
+        Map<String, Object> settings =
+                Map.of("transactional.id", "load", "request.timeout.ms", 10_000, "delivery.timeout.ms", 15_000);
         try (Producer<String, String> producer = Clients.producer(bootstrap, settings)) {
             producer.initTransactions();
             for (int number = 0; !isStopped && transact(producer, number); ) {
@@ -93,13 +94,26 @@ final class AccountedLoad implements AutoCloseable {
 
     private void consume(String group) {
         Map<String, Object> settings = Map.of(
-                "group.id", group, "enable.auto.commit", false, "auto.offset.reset", "earliest", "isolation.level", "read_committed", "max.poll.records", 7, "default.api.timeout.ms", 15_000);
+                "group.id",
+                group,
+                "enable.auto.commit",
+                false,
+                "auto.offset.reset",
+                "earliest",
+                "isolation.level",
+                "read_committed",
+                "max.poll.records",
+                7,
+                "default.api.timeout.ms",
+                15_000);
         try (var consumer = Clients.consumer(bootstrap, settings)) {
             consumer.subscribe(List.of(topic));
             while (!isStopped) {
-                Map<TopicPartition, OffsetAndMetadata> next = consumer.poll(Duration.ofMillis(100)).nextOffsets();
+                Map<TopicPartition, OffsetAndMetadata> next =
+                        consumer.poll(Duration.ofMillis(100)).nextOffsets();
                 Map<Integer, List<Long>> own = offsets.computeIfAbsent(group, _ -> new ConcurrentHashMap<>());
-                next.forEach((name, offset) -> own.computeIfPresent(name.partition(), (_, before) -> List.of(before.getFirst(), offset.offset())));
+                next.forEach((name, offset) -> own.computeIfPresent(
+                        name.partition(), (_, before) -> List.of(before.getFirst(), offset.offset())));
                 try {
                     consumer.commitSync(next);
                 } catch (KafkaException failed) {

@@ -1,14 +1,7 @@
 package io.ottla.compat.formats;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.OttlaProcess;
 import io.ottla.compat.process.Target;
@@ -16,12 +9,20 @@ import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.Await;
 import io.ottla.testkit.Guarantee;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka starts on a log directory with a bin, shows the same topics and offsets, and deletes the bin's files. */
 @Tag("long")
@@ -41,18 +42,25 @@ class LeftBinTest {
                 Target kafka = TargetKind.REFERENCE.create(settings.with("log.initial.task.delay.ms", "100"))) {
             ottla.start();
             makeMistakes(ottla);
-            Await.until(Duration.ofMinutes(1), () -> "a bin", () -> binned(settings).size() == 3);
+            Await.until(
+                    Duration.ofMinutes(1), () -> "a bin", () -> binned(settings).size() == 3);
             var kept = Contents.of(ottla).topics().get(EMPTIED.topic()).records();
             ottla.stop();
 
             kafka.start();
 
             assertThat(Contents.of(kafka).topics()).doesNotContainKey(DELETED.topic());
-            assertThat(Contents.of(kafka).topics().get(EMPTIED.topic()).records()).isEqualTo(kept);
+            assertThat(Contents.of(kafka).topics().get(EMPTIED.topic()).records())
+                    .isEqualTo(kept);
             try (Admin admin = Clients.admin(kafka)) {
-                assertThat(Clients.ask(() -> admin.listConsumerGroupOffsets(GROUP).partitionsToOffsetAndMetadata())).containsOnlyKeys(EMPTIED);
+                assertThat(Clients.ask(
+                                () -> admin.listConsumerGroupOffsets(GROUP).partitionsToOffsetAndMetadata()))
+                        .containsOnlyKeys(EMPTIED);
             }
-            Await.until(Duration.ofMinutes(3), () -> "no bin", () -> binned(settings).isEmpty());
+            Await.until(
+                    Duration.ofMinutes(3),
+                    () -> "no bin",
+                    () -> binned(settings).isEmpty());
         }
     }
 
@@ -64,12 +72,15 @@ class LeftBinTest {
                 Admin admin = Clients.admin(node)) {
             producer.send(new ProducerRecord<>(DELETED.topic(), "value")).get();
             for (int number = 0; number < 6; number++) {
-                producer.send(new ProducerRecord<>(EMPTIED.topic(), "value " + number)).get();
+                producer.send(new ProducerRecord<>(EMPTIED.topic(), "value " + number))
+                        .get();
                 if (number == 2) {
-                    Clients.get(admin.deleteRecords(Map.of(EMPTIED, RecordsToDelete.beforeOffset(3))).all());
+                    Clients.get(admin.deleteRecords(Map.of(EMPTIED, RecordsToDelete.beforeOffset(3)))
+                            .all());
                 }
             }
-            Clients.get(admin.deleteRecords(Map.of(EMPTIED, RecordsToDelete.beforeOffset(4))).all());
+            Clients.get(admin.deleteRecords(Map.of(EMPTIED, RecordsToDelete.beforeOffset(4)))
+                    .all());
             var offsets = Map.of(DELETED, new OffsetAndMetadata(1), EMPTIED, new OffsetAndMetadata(5));
             Clients.ask(() -> admin.alterConsumerGroupOffsets(GROUP, offsets).all());
             Clients.get(admin.deleteTopics(List.of(DELETED.topic())).all());

@@ -1,6 +1,7 @@
 package io.ottla.storage.log.partition;
 
 import io.ottla.storage.log.Shortage;
+import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.append.LogAppender;
 import io.ottla.storage.log.compact.LogCompactor;
 import io.ottla.storage.log.flush.FlushTask;
@@ -8,11 +9,14 @@ import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.flush.LogFlushes;
 import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
+import io.ottla.storage.segment.CorruptLogException;
 import java.io.IOException;
 import java.util.Optional;
 
 /** Closes a log, cleanly or without writing. Used by the log's thread. */
 public final class LogClosing {
+    private static final int ROLLED_FROM_BYTES = 4 << 20;
+
     private final LogState log;
     private final LogGuard guard;
     private final LogAppender appender;
@@ -82,6 +86,26 @@ public final class LogClosing {
     public void close() {
         begin(true).ifPresent(new LogFlushes(log.status(), log.offsets(), guard, flusher)::run);
         abandon();
+    }
+
+    /**
+     * Like {@link #abandon}, for a log that may be opened again. First closes a large active segment, so that a recovery need
+     * not read it once its files are forced. Returns the offset below which the segments and their indexes are complete.
+     */
+    public long setAside(long nowMs) {
+        boolean isWorthRolling = log.segments().active().sizeBytes() >= ROLLED_FROM_BYTES
+                && !log.status().hasFailed()
+                && !log.status().isTruncating()
+                && appender.writer().background() == null;
+        try {
+            return isWorthRolling && guard.runRepeatable("closing", () -> appender.rollAtEnd(nowMs))
+                    ? log.offsets().logEndOffset()
+                    : log.offsets().recoveryPoint();
+        } catch (StorageFailure | CorruptLogException refused) {
+            return log.offsets().recoveryPoint();
+        } finally {
+            abandon();
+        }
     }
 
     /**

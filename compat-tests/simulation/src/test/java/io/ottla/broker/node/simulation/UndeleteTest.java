@@ -3,9 +3,16 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.bin.undelete.Plan;
+import io.ottla.broker.bin.undelete.Wish;
 import io.ottla.controller.decide.CreateTopics;
+import io.ottla.storage.disk.sim.SimulatedDisk;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,6 +81,35 @@ class UndeleteTest {
             assertThat(topic.topic(NAME)).isNull();
             topic.heal(NAME);
             topic.checkWhole(topic.run(topic.undeletion()));
+        }
+    }
+
+    @Test
+    void aLargeLogComesBackWithoutBeingRead() {
+        var plan = new ClusterPlan(Pace.HURRIED, 1, 2, Set.of(), _ -> "");
+        try (var topic = new BinnedTopic(plan, new SplittableRandom(4))) {
+            topic.create("large", 1, Map.of());
+            for (int i = 0; i < 43; i++) {
+                topic.run(client -> client.write("large", 0, "-".repeat(100_000), Optional.empty()));
+            }
+            topic.cluster.operator().deleteTopic("large");
+            topic.cluster.run(2_000);
+            topic.cluster.host(1).losePower();
+            topic.heal(NAME);
+            var reads = new AtomicInteger();
+            topic.cluster.host(1).disk().inject((operation, path) -> {
+                if (operation == SimulatedDisk.Operation.READ && path.toString().matches(".*/large-0/.*[.]log")) {
+                    reads.incrementAndGet();
+                }
+                return Optional.empty();
+            });
+
+            topic.run(client ->
+                    topic.undeleteOf(client).run(topic.undeleteOf(client).plan(Wish.of("large"))));
+
+            assertThat(reads).hasValueLessThan(4);
+            assertThat(topic.run(client -> client.readCommitted("large", 0)).keySet())
+                    .hasSize(43);
         }
     }
 

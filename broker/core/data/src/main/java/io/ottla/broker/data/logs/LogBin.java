@@ -36,8 +36,9 @@ public interface LogBin {
      * Called for the closed log of a deleted topic, before its folder is renamed.
      *
      * @param last the last view with the topic
+     * @param completeOffset the segments below it and their indexes are complete, though perhaps not on disk
      */
-    default void label(FoundPartition log, ClusterView last, LogCondition condition) {}
+    default void label(FoundPartition log, ClusterView last, LogCondition condition, long completeOffset) {}
 
     /**
      * Like {@link #label}, for the logs that a start finds although the broker has no such replicas. Returns those that

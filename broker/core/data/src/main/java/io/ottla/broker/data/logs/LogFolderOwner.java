@@ -64,6 +64,10 @@ final class LogFolderOwner {
     private final Map<TopicPartition, Integer> deleting = new HashMap<>();
 
     private final Map<TopicPartition, Runnable> openAfterDeletion = new HashMap<>();
+
+    /** For each closed log that may go to the bin, the result of {@code LogClosing.setAside}. */
+    private final Map<TopicPartition, Long> completeOffsets = new HashMap<>();
+
     private final SharedFolders sharedFolders;
     private final StartupRecovery recovery;
     private final Set<Path> unclosedDirs = new HashSet<>();
@@ -378,7 +382,11 @@ final class LogFolderOwner {
     /** Like {@link #delete}, for a partition of a deleted topic. Its log may go to the bin. */
     void deleteWithTopic(TopicPartition name, Uuid topicId, long delayMs, ClusterView last) {
         Runnable labelling = () -> dirs.logOf(name, topicId)
-                .ifPresent(log -> bin.label(log, last, ledgers.conditionOf(topicId, name.partition())));
+                .ifPresent(log -> bin.label(
+                        log,
+                        last,
+                        ledgers.conditionOf(topicId, name.partition()),
+                        completeOffsets.getOrDefault(name, 0L)));
         delete(name, topicId, delayMs, labelling);
     }
 
@@ -395,29 +403,35 @@ final class LogFolderOwner {
     void removeFromShard(TopicPartition name, Uuid topicId, Runnable then) {
         ShardWiring wiring = partitions.wiringOf(name);
         wiring.shard().sendEvenIfFull(turn -> {
-            wiring.lifecycle().remove(name, topicId, turn).ifPresent(this::abandon);
+            wiring.lifecycle().remove(name, topicId, turn).ifPresent(partition -> abandon(partition, turn.nowMs()));
             then.run();
         });
     }
 
     /** The bin needs the log's last offsets, and the checkpoints may be a minute behind. Called on the shard. */
-    private void abandon(Partition partition) {
+    private void abandon(Partition partition, long nowMs) {
         PartitionLog log = partition.log();
-        log.closing().abandon();
-        if (bin != LogBin.NONE) {
-            Map<OffsetCheckpoint, Long> last = new EnumMap<>(OffsetCheckpoint.class);
-            last.put(OffsetCheckpoint.LOG_START_OFFSET, log.logStartOffset());
-            last.put(OffsetCheckpoint.RECOVERY_POINT, log.recoveryPoint());
-            last.put(OffsetCheckpoint.HIGH_WATERMARK, log.highWatermark());
-            log.compactor().cleanedOffset().ifPresent(offset -> last.put(OffsetCheckpoint.CLEANER, offset));
-            TopicPartition name = partition.name();
-            urgent.execute(() -> last.forEach((checkpoint, offset) -> dirs.note(checkpoint, Map.of(name, offset))));
+        if (bin == LogBin.NONE || views.current().nameOf(partition.topicId()) != null) {
+            log.closing().abandon();
+            return;
         }
+        long completeOffset = log.closing().setAside(nowMs);
+        Map<OffsetCheckpoint, Long> last = new EnumMap<>(OffsetCheckpoint.class);
+        last.put(OffsetCheckpoint.LOG_START_OFFSET, log.logStartOffset());
+        last.put(OffsetCheckpoint.RECOVERY_POINT, log.recoveryPoint());
+        last.put(OffsetCheckpoint.HIGH_WATERMARK, log.highWatermark());
+        log.compactor().cleanedOffset().ifPresent(offset -> last.put(OffsetCheckpoint.CLEANER, offset));
+        TopicPartition name = partition.name();
+        urgent.execute(() -> {
+            last.forEach((checkpoint, offset) -> dirs.note(checkpoint, Map.of(name, offset)));
+            completeOffsets.put(name, completeOffset);
+        });
     }
 
     private void deleted(TopicPartition name, Uuid topicId, long delayMs, Runnable whenClosed) {
         urgent.runWaiting();
         whenClosed.run();
+        completeOffsets.remove(name);
         status.replicaDirs().deleted(topicId, name.partition());
         discard(name, delayMs);
         ledgers.forget(topicId, name.partition());

@@ -77,8 +77,8 @@ public final class Bin implements LogBin, SegmentBin {
     }
 
     @Override
-    public void label(FoundPartition log, ClusterView last, LogCondition condition) {
-        intake.label(log, last.image(), condition);
+    public void label(FoundPartition log, ClusterView last, LogCondition condition, long completeOffset) {
+        intake.label(log, last.image(), condition, completeOffset);
     }
 
     @Override
@@ -93,7 +93,7 @@ public final class Bin implements LogBin, SegmentBin {
 
     @Override
     public Optional<FoundPartition> adopt(TopicPartition name, ClusterView view) {
-        return new Comeback(room.dirs(), shelf).adopt(name, view);
+        return new Comeback(room.dirs(), shelf, intake).adopt(name, view);
     }
 
     /**

@@ -28,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Turns what the {@link Shelf} has into the logs of a topic that an undelete has created. Used by the keeper's thread. */
-record Comeback(LogDirs dirs, Shelf shelf) {
+record Comeback(LogDirs dirs, Shelf shelf, Intake intake) {
     private static final Logger LOG = LoggerFactory.getLogger(Comeback.class);
 
     /** See {@link LogBin#adopt}. */
@@ -41,12 +41,14 @@ record Comeback(LogDirs dirs, Shelf shelf) {
         TopicImage topic = view.image().topics().topic(name.topic());
         boolean isBest = !keys.get().isPromoted()
                 && topic.partition(name.partition()).replicas().get(0) == view.nodeId();
+        var key = new Shelf.Key(origin.get(), name.partition(), true);
+        intake.force(key);
         for (LogDir dir : dirs.online()) {
             try {
                 if (origin.get().kind() == Kind.OLD_RECORDS && isBest) {
                     gather(origin.get(), name, dir, view);
                 }
-                Optional<Shelf.Item> item = itemIn(dir, new Shelf.Key(origin.get(), name.partition(), true));
+                Optional<Shelf.Item> item = itemIn(dir, key);
                 Optional<KeptLog> log = item.isEmpty()
                         ? Optional.empty()
                         : KeptLog.in(dirs.disk(), item.get().folder());
@@ -147,7 +149,7 @@ record Comeback(LogDirs dirs, Shelf shelf) {
         new StrayLog(disk, folder).noteTopic(origin.topicId());
         label.write(disk, folder);
         var log = new KeptLog(disk, folder, label);
-        log.force();
+        log.force(0);
         disk.forceDirectory(live.dir().path());
         return Optional.of(log);
     }

@@ -22,14 +22,14 @@ import io.ottla.storage.log.environment.PendingDeletions.Deletion;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -42,7 +42,11 @@ final class Intake {
     private final LogBin.Room room;
     private final Disk disk;
     private final Shelf shelf;
-    private final Deque<KeptLog> unforced = new ArrayDeque<>();
+
+    /** The logs that are not yet on disk, with the arguments for {@link KeptLog#force}. */
+    private final SequencedMap<Shelf.Key, Long> unforced = new LinkedHashMap<>();
+
+    private boolean isForcing;
 
     /** The origin of the segments in each open log's folder. */
     private final Map<TopicPartition, Origin> withSegments = new HashMap<>();
@@ -59,8 +63,8 @@ final class Intake {
         return !topic.startsWith("__") && Boolean.parseBoolean(isOn.strip());
     }
 
-    /** @param last has the log's topic */
-    boolean label(FoundPartition log, ClusterImage last, LogCondition condition) {
+    /** See {@link LogBin#label}. */
+    boolean label(FoundPartition log, ClusterImage last, LogCondition condition, long completeOffset) {
         TopicImage topic = last.topics().topic(log.topicId().orElseThrow());
         int index = log.partition().partition();
         if (topic == null || topic.partition(index) == null || !takesRecordsOf(topic.name(), last)) {
@@ -78,6 +82,9 @@ final class Intake {
                 room.keeper().nowMs());
         try {
             label.write(disk, log.folder());
+            if (completeOffset > label.recoveryPoint()) {
+                unforced.put(new Shelf.Key(label.origin(), index, true), completeOffset);
+            }
             return true;
         } catch (IOException refused) {
             LOG.warn("Could not keep {} in the bin: {}", log.partition(), refused.getMessage());
@@ -102,7 +109,7 @@ final class Intake {
                     disk, room.dirs().metadataDir().path(), ids);
             for (FoundPartition log : bare) {
                 ClusterImage last = images.get(log.topicId().orElseThrow());
-                if (last != null && label(log, last, LogCondition.SOUND)) {
+                if (last != null && label(log, last, LogCondition.SOUND, 0)) {
                     labelled.add(log);
                 }
             }
@@ -134,8 +141,9 @@ final class Intake {
                 Holding holding = log.get().holding();
                 shelf.put(new Shelf.Item(holding, folder, Optional.of(deletion)));
                 if (holding.offsets().end() > 0) {
-                    forceSoon(log.get());
+                    unforced.putIfAbsent(new Shelf.Key(holding.origin(), holding.partition(), true), 0L);
                 }
+                forceSoon();
             }
             return log.isPresent();
         } catch (IOException unreadable) {
@@ -144,23 +152,30 @@ final class Intake {
         }
     }
 
-    private void forceSoon(KeptLog log) {
-        unforced.add(log);
-        if (unforced.size() == 1) {
-            room.keeper().later(1, this::forceNext);
+    /** One log at a time, so that new topics need not wait. */
+    private void forceSoon() {
+        if (!isForcing && !unforced.isEmpty()) {
+            isForcing = true;
+            room.keeper().later(1, () -> {
+                isForcing = false;
+                Optional.ofNullable(unforced.firstEntry()).ifPresent(next -> force(next.getKey()));
+                forceSoon();
+            });
         }
     }
 
-    /** One log at a time, so that new topics need not wait. */
-    private void forceNext() {
-        KeptLog log = unforced.remove();
-        if (!unforced.isEmpty()) {
-            room.keeper().later(1, this::forceNext);
-        }
+    /** Forces a log now, if it still waits for that. */
+    void force(Shelf.Key key) {
+        Long completeOffset = unforced.remove(key);
+        Optional<KeptLog> log = Optional.ofNullable(completeOffset)
+                .flatMap(_ -> shelf.find(key))
+                .flatMap(item -> keptIn(item.folder()));
         try {
-            log.force();
+            if (log.isPresent()) {
+                log.get().force(completeOffset);
+            }
         } catch (IOException goneOrRefused) {
-            LOG.debug("Could not force {} to disk", log.folder(), goneOrRefused);
+            LOG.debug("Could not force {} to disk", log.get().folder(), goneOrRefused);
         }
     }
 

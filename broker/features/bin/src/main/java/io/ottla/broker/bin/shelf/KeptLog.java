@@ -4,16 +4,23 @@ import io.ottla.broker.bin.field.Copy;
 import io.ottla.broker.bin.field.Holding;
 import io.ottla.broker.bin.field.Offsets;
 import io.ottla.storage.dirs.StrayLog;
+import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.Fsync;
+import io.ottla.storage.epoch.EpochEntry;
+import io.ottla.storage.epoch.LeaderEpochCache;
+import io.ottla.storage.journal.JournalMark;
+import io.ottla.storage.log.LeaderEpochCheckpoint;
 import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.storage.segment.SegmentOnDisk;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** A folder with a {@link Label}. */
 record KeptLog(Disk disk, Path folder, Label label) {
@@ -52,16 +59,46 @@ record KeptLog(Disk disk, Path folder, Label label) {
         return new Copy(label.partition(), new Offsets(first, end), lastEpoch, isDamaged);
     }
 
-    /** Forces the label and the unflushed records, which the journal no longer covers. */
-    void force() throws IOException {
+    /**
+     * Forces the label and the unflushed records, which the journal no longer covers. Then moves the label's recovery point
+     * up, so that an undelete need not read the log.
+     *
+     * @param completeOffset see {@link LogBin#label}
+     */
+    void force(long completeOffset) throws IOException {
         for (SegmentFileName segment : new StrayLog(disk, folder).segments().reversed()) {
-            Fsync.ifPresent(disk, folder.resolve(segment.toString()));
+            for (SegmentFileName.Kind kind : SegmentFileName.Kind.values()) {
+                if (!kind.isIndex() || completeOffset > label.recoveryPoint()) {
+                    Fsync.ifPresent(disk, folder.resolve(SegmentFileName.of(segment.baseOffset(), kind)));
+                }
+            }
             if (segment.baseOffset() <= label.recoveryPoint()) {
                 break;
             }
         }
         Fsync.ifPresent(disk, Label.pathIn(folder));
         Fsync.ifPresent(disk, folder.resolve(PartitionMetadataFile.NAME));
+        boolean isComplete = completeOffset > label.recoveryPoint() && hasLastEpochOnDisk();
+        if (isComplete) {
+            for (JournalMark mark : JournalMark.in(folder, disk.list(folder))) {
+                mark.remove(disk);
+            }
+        }
         disk.forceDirectory(folder);
+        if (isComplete) {
+            label.withRecoveryPoint(completeOffset).replace(disk, folder);
+        }
+    }
+
+    /** A recovery believes the file of the leader epochs up to the recovery point, and that file is written late. */
+    private boolean hasLastEpochOnDisk() throws IOException {
+        Path file = folder.resolve(LeaderEpochCheckpoint.FILE_NAME);
+        Fsync.ifPresent(disk, file);
+        Optional<ByteBuffer> content = AtomicFile.read(disk, file).filter(ByteBuffer::hasRemaining);
+        List<EpochEntry> entries = content.isEmpty() ? List.of() : LeaderEpochCheckpoint.decode(content.get());
+        Copy copy = copy();
+        return new LeaderEpochCache(entries)
+                .epochForOffset(copy.offsets().end() - 1)
+                .equals(OptionalInt.of(copy.lastEpoch()));
     }
 }

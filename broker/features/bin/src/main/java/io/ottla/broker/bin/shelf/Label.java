@@ -14,6 +14,7 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.log.LogCheckpoint;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +72,22 @@ record Label(
 
     /** Does not force the file. */
     void write(Disk disk, Path folder) throws IOException {
+        try (DiskFile file = disk.open(pathIn(folder), Disk.Mode.CREATE)) {
+            file.truncate(0);
+            file.write(0, content());
+        }
+    }
+
+    /** A crash leaves this label or the former one. */
+    void replace(Disk disk, Path folder) throws IOException {
+        AtomicFile.replace(disk, pathIn(folder), content());
+    }
+
+    Label withRecoveryPoint(long offset) {
+        return new Label(origin, topic, partition, offsets, offset, cleanedOffset, isDamaged, deletedMs);
+    }
+
+    private ByteBuffer content() {
         JsonObject json = origin.toJson()
                 .put("facts", topic.toJson())
                 .put("partition", partition.toJson())
@@ -79,10 +96,7 @@ record Label(
                 .putKnown("cleanedOffset", cleanedOffset.orElse(-1))
                 .put("isDamaged", isDamaged)
                 .put("deletedMs", deletedMs);
-        try (DiskFile file = disk.open(pathIn(folder), Disk.Mode.CREATE)) {
-            file.truncate(0);
-            file.write(0, SealedText.format(List.of(json.toString())));
-        }
+        return SealedText.format(List.of(json.toString()));
     }
 
     static Path pathIn(Path folder) {
