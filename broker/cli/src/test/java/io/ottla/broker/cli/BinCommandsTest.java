@@ -82,7 +82,7 @@ class BinCommandsTest {
     }
 
     private static void delete(String topic, int entries) {
-        ADMIN.run(0, "topics delete --force " + topic);
+        assertThat(ADMIN.run(0, "topics delete --force " + topic)).contains("'ottla topics undelete " + topic);
         awaitBin(list ->
                 list.lines().filter(line -> line.startsWith(topic + " ")).count() == entries);
     }
@@ -137,6 +137,15 @@ class BinCommandsTest {
     }
 
     @Test
+    void anEmptyingNamesTheUndeleteWhereTheBinApplies() {
+        fill("drained", 2, "");
+        fill("app-repartition", 2, "");
+
+        assertThat(ADMIN.run(0, "topics empty drained --force")).contains("'ottla topics undelete drained'");
+        assertThat(ADMIN.run(0, "topics empty app-repartition --force")).doesNotContain("undelete");
+    }
+
+    @Test
     void aPurgeNeedsConsentAndLeavesNoFiles() {
         fill("secrets", 3, "");
         delete("secrets", 1);
@@ -152,7 +161,7 @@ class BinCommandsTest {
     void aDeletionCanSkipTheBin() {
         fill("erased", 3, "");
 
-        ADMIN.run(0, "topics delete erased --force --skip-bin");
+        assertThat(ADMIN.run(0, "topics delete erased --force --skip-bin")).doesNotContain("undelete");
 
         Await.until(
                 Duration.ofMinutes(1),
@@ -176,7 +185,7 @@ class BinCommandsTest {
     void aTopicCanTurnTheBinOff() {
         fill("private", 3, " ottla.bin.enable=false");
 
-        ADMIN.run(0, "topics delete private --force");
+        assertThat(ADMIN.run(0, "topics delete private --force")).doesNotContain("undelete");
 
         Await.until(
                 Duration.ofMinutes(1),

@@ -1,6 +1,7 @@
 package io.ottla.broker.cli.manage;
 
 import io.ottla.broker.bin.undelete.Bins;
+import io.ottla.broker.bin.undelete.Bypass;
 import io.ottla.broker.bin.undelete.Entry;
 import io.ottla.broker.bin.undelete.Plan;
 import io.ottla.broker.bin.undelete.Undelete;
@@ -9,31 +10,24 @@ import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Configs;
-import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.text.Words;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.io.Uuid;
-import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Brings records back from the bin, deletes them for good, or keeps them out of it. */
 public record BinChanges(CommandClient client, ClientClock clock, Outcome outcome) {
-    /** Followers may have to copy the records before the topic can open. */
-    private static final long PATIENCE_MS = 5 * 60_000;
-
     /** @param progress gets a line before the undelete, which may take a while */
     public void undelete(Wish wish, Consumer<String> progress) throws IOException, InterruptedException {
-        var undelete = new Undelete(client, clock, new SecureRandom(), PATIENCE_MS);
+        var undelete = new Undelete(client, clock, new SecureRandom(), Undelete.USUAL_PATIENCE_MS);
         Plan plan = undelete.plan(wish);
         outcome.show(new JsonObject().put("undelete", plan.toJson()));
         plan.remarks().losses().forEach(outcome::harm);
@@ -87,46 +81,20 @@ public record BinChanges(CommandClient client, ClientClock clock, Outcome outcom
         }
     }
 
-    /**
-     * Turns the bin off for topics that are about to be deleted, and returns those that had it on. A broker that is down
-     * finds the setting in the metadata when it returns.
-     */
+    /** Turns the bin off for topics that are about to be deleted, and returns those that had it on. */
     List<String> turnOffFor(List<String> names) throws IOException, InterruptedException {
-        if (Bins.of(client).isAbsent()) {
-            return List.of();
-        }
+        Bypass bypass = new Bypass(client);
         Confirmation confirmation = new Confirmation(client, clock, outcome);
-        List<String> wasOn = withBin(client, names);
-        change(wasOn, Configs.Edit.SET.of(OttlaConfigKeys.BIN_ENABLE, "false")).forEach((topic, reply) -> {
+        List<String> wasOn = bypass.neededFor(names);
+        bypass.turnOffFor(wasOn, false).forEach((topic, reply) -> {
             if (!reply.isOk()) {
                 outcome.problem("cannot turn the bin off for the topic " + topic.name() + ": " + reply.reason()
                         + ". Delete it as usual, and then run 'ottla bin purge'");
             }
         });
         if (outcome.isSuccess()) {
-            confirmation.await(
-                    "that the bin is off", (broker, _) -> withBin(broker, wasOn).isEmpty());
+            confirmation.await("that the bin is off", (broker, _) -> Bypass.isOffAt(broker, wasOn));
         }
         return wasOn;
-    }
-
-    private static List<String> withBin(BrokerCalls broker, List<String> names) throws IOException {
-        var topics = names.stream().map(ConfigResource::topic).toList();
-        return Configs.describe(broker, topics, List.of(OttlaConfigKeys.BIN_ENABLE)).stream()
-                .map(Reply::value)
-                .filter(found -> !"false".equals(found.values().get(OttlaConfigKeys.BIN_ENABLE)))
-                .map(found -> found.resource().name())
-                .toList();
-    }
-
-    /** Undoes {@link #turnOffFor} for topics whose deletion has failed. */
-    void turnOnFor(List<String> names) throws IOException {
-        change(names, Configs.Edit.DELETE.of(OttlaConfigKeys.BIN_ENABLE, null));
-    }
-
-    private Map<ConfigResource, Reply<Void>> change(List<String> names, AlterableConfig edit) throws IOException {
-        Map<ConfigResource, List<AlterableConfig>> edits = new LinkedHashMap<>();
-        names.forEach(name -> edits.put(ConfigResource.topic(name), List.of(edit)));
-        return edits.isEmpty() ? Map.of() : Configs.changeAll(client, edits, false);
     }
 }

@@ -1,5 +1,7 @@
 package io.ottla.broker.cli.manage;
 
+import io.ottla.broker.bin.undelete.Bypass;
+import io.ottla.broker.bin.undelete.Fate;
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.listing.TopicListing;
 import io.ottla.broker.cli.listing.TopicOffsets;
@@ -184,23 +186,25 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
         if (!outcome.isSuccess()) {
             return;
         }
-        BinChanges bin = new BinChanges(client, clock, outcome);
-        List<String> turnedOff = skipsBin ? bin.turnOffFor(names) : List.of();
+        List<String> turnedOff = skipsBin ? new BinChanges(client, clock, outcome).turnOffFor(names) : List.of();
+        UndeleteHint hint = skipsBin ? UndeleteHint.NONE : UndeleteHint.of(client, Fate.Cause.DELETION, names);
         Set<Uuid> deleted = new HashSet<>();
         for (List<MetadataResponseTopic> some : Parts.ofAtMost(DELETIONS_OF_REQUEST_MAX, topics)) {
             if (outcome.isSuccess()) {
                 deleted.addAll(deleteAtOnce(some));
             }
         }
-        bin.turnOnFor(topics.stream()
-                .filter(topic -> !deleted.contains(topic.topicId()))
-                .map(MetadataResponseTopic::name)
-                .filter(turnedOff::contains)
-                .toList());
+        new Bypass(client)
+                .turnOnFor(topics.stream()
+                        .filter(topic -> !deleted.contains(topic.topicId()))
+                        .map(MetadataResponseTopic::name)
+                        .filter(turnedOff::contains)
+                        .toList());
         confirmation.await(
                 "the deletion",
                 (broker, address) ->
                         visible(broker, names).stream().noneMatch(topic -> deleted.contains(topic.topicId())));
+        hint.addTo(outcome);
     }
 
     /** Returns the ids of the deleted topics. */

@@ -1,5 +1,6 @@
 package io.ottla.broker.cli.manage;
 
+import io.ottla.broker.bin.undelete.Fate;
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.listing.TopicListing;
 import io.ottla.broker.provision.loss.Emptying;
@@ -25,11 +26,13 @@ public record TopicEmptyings(CommandClient client, Outcome outcome) {
                 emptyings.add(Emptying.upToNow(topic.name(), TopicLogs.of(client, topic)));
             }
         }
+        List<String> losing = new ArrayList<>();
         for (Emptying emptying : emptyings) {
             RecordLoss loss = emptying.loss(client);
             outcome.note(loss.text("Emptying the topic " + emptying.topic(), ZoneId.systemDefault()));
             if (!loss.isNone()) {
                 outcome.harm("the topic " + emptying.topic() + " loses its records");
+                losing.add(emptying.topic());
             }
         }
         if (!outcome.isSuccess()) {
@@ -41,6 +44,9 @@ public record TopicEmptyings(CommandClient client, Outcome outcome) {
             }
             String verb = outcome.isDryRun() ? "Would empty" : "Emptied";
             outcome.done(ACTION, emptying.topic(), verb + " the topic " + emptying.topic());
+        }
+        if (!outcome.isDryRun()) {
+            UndeleteHint.of(client, Fate.Cause.EMPTYING, losing).addTo(outcome);
         }
     }
 }

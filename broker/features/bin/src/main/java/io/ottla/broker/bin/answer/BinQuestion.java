@@ -65,7 +65,9 @@ public record BinQuestion(Bin bin, OffsetAnswers offsets, EndingAnswers endings,
             return refused("you lack the right Alter on the cluster");
         }
         return switch (ask) {
-            case LIST -> CompletableFuture.completedFuture(list(access).toJson());
+            case LIST ->
+                CompletableFuture.completedFuture(
+                        (question.has("outline") ? bin.contents(_ -> false) : list(access)).toJson());
             case PURGE -> purge(question, access);
             case INSPECT -> inspect(Origin.of(question), access);
             case GROUP_COORDINATORS ->

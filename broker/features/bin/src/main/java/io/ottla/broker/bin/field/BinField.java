@@ -42,6 +42,11 @@ public record BinField(BrokerCalls brokers, int brokerId) {
         return askIfKnown(Ask.LIST, new JsonObject(), Contents::of);
     }
 
+    /** Like {@link #list}, without the holdings, so that it costs the same for a full bin. */
+    public Optional<Contents> outline() throws IOException {
+        return askIfKnown(Ask.LIST, new JsonObject().put("outline", true), Contents::of);
+    }
+
     /** Deletes for good. Needs {@code Delete} on the topic, and returns when the files are gone. */
     public void purge(Origin origin) throws IOException {
         ask(Ask.PURGE, origin.toJson(), Function.identity());

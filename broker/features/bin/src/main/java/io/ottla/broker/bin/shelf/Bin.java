@@ -2,6 +2,7 @@ package io.ottla.broker.bin.shelf;
 
 import io.ottla.broker.bin.field.Contents;
 import io.ottla.broker.bin.field.Copy;
+import io.ottla.broker.bin.field.Exemptions;
 import io.ottla.broker.bin.field.Inspection;
 import io.ottla.broker.bin.field.Offsets;
 import io.ottla.broker.bin.field.Origin;
@@ -37,10 +38,6 @@ import java.util.stream.Collectors;
 
 /** One broker's bin, as its logs and the questions of tools see it. Any thread may call the methods that it adds. */
 public final class Bin implements LogBin, SegmentBin {
-    /** Kafka Streams deletes the records of these topics all the time, as soon as it has processed them. */
-    private static final List<String> ENDINGS_OF_STREAMS =
-            List.of("-repartition", "-subscription-registration-topic", "-subscription-response-topic");
-
     private final Room room;
     private final Supplier<ClusterView> views;
     private final long retentionMs;
@@ -107,7 +104,7 @@ public final class Bin implements LogBin, SegmentBin {
         if (topic == null
                 || topic.partition(name.partition()) == null
                 || !Intake.takesRecordsOf(name.topic(), view.image())
-                || ENDINGS_OF_STREAMS.stream().anyMatch(name.topic()::endsWith)
+                || Exemptions.isPurgedByStreams(name.topic())
                 || view.settingsOf(name.topic()).isBeingRestored()) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package io.ottla.broker.bin.shelf;
 
+import io.ottla.broker.bin.field.Exemptions;
 import io.ottla.broker.bin.field.Holding;
 import io.ottla.broker.bin.field.Kind;
 import io.ottla.broker.bin.field.Offsets;
@@ -7,7 +8,6 @@ import io.ottla.broker.bin.field.Origin;
 import io.ottla.broker.bin.field.PartitionFacts;
 import io.ottla.broker.bin.field.TopicFacts;
 import io.ottla.broker.data.logs.LogBin;
-import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.driver.StoredMetadata;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.TopicImage;
@@ -59,8 +59,8 @@ final class Intake {
 
     /** False for internal topics, and for those that have turned the bin off. */
     static boolean takesRecordsOf(String topic, ClusterImage image) {
-        String isOn = image.configs().ofTopic(topic).getOrDefault(OttlaConfigKeys.BIN_ENABLE, "true");
-        return !topic.startsWith("__") && Boolean.parseBoolean(isOn.strip());
+        return !Exemptions.isInternal(topic)
+                && !Exemptions.hasBinOff(image.configs().ofTopic(topic));
     }
 
     /** See {@link LogBin#label}. */

@@ -41,13 +41,22 @@ public record Bins(
         SortedSet<Integer> unreached) {
 
     public static Bins of(BrokerCalls brokers) throws IOException {
+        return of(brokers, id -> new BinField(brokers, id).list());
+    }
+
+    /** Tells only which brokers have a bin, and for how long it keeps records. It has no entries. */
+    static Bins outline(BrokerCalls brokers) throws IOException {
+        return of(brokers, id -> new BinField(brokers, id).outline());
+    }
+
+    private static Bins of(BrokerCalls brokers, BrokerCalls.Visit<Optional<Contents>> question) throws IOException {
         SortedSet<Integer> running = new TreeSet<>();
         Topics.none(brokers).brokers().forEach(broker -> running.add(broker.nodeId()));
         SortedSet<Integer> unreached = new TreeSet<>();
         LastingException.check("list the brokers", Nodes.registered(brokers, false))
                 .brokers()
                 .forEach(broker -> unreached.add(broker.brokerId()));
-        var round = brokers.visitEach(running, id -> new BinField(brokers, id).list());
+        var round = brokers.visitEach(running, question);
         unreached.addAll(running);
         unreached.removeAll(round.answers().keySet());
         SortedMap<Integer, Contents> contents = new TreeMap<>();
@@ -79,12 +88,14 @@ public record Bins(
         return contents.keySet().stream().map(id -> new BinField(brokers, id)).toList();
     }
 
+    /** The shortest time for which a bin keeps records. */
+    long retentionMs() {
+        return contents.values().stream().mapToLong(Contents::retentionMs).min().orElse(0);
+    }
+
     /** The newest comes first. */
     public List<Entry> entries() {
-        long retentionMs = contents.values().stream()
-                .mapToLong(Contents::retentionMs)
-                .min()
-                .orElse(0);
+        long retentionMs = retentionMs();
         return contents.values().stream()
                 .flatMap(bin -> bin.holdings().stream())
                 .collect(Collectors.groupingBy(Holding::origin))

@@ -42,6 +42,9 @@ import java.util.stream.Collectors;
  * @param patienceMs for how long a step is tried again
  */
 public record Undelete(BrokerCalls brokers, ClientClock clock, RandomGenerator random, long patienceMs) {
+    /** Followers may have to copy the records before the topic can open. */
+    public static final long USUAL_PATIENCE_MS = 5 * 60_000;
+
     private static final int CONTROLLER_TIMEOUT_MS = 20_000;
 
     /** A broker moves a deleted topic to its bin a moment after the response to the deletion. */
