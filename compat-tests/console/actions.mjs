@@ -57,7 +57,7 @@ async function countLoss (page, { admin, producer }, fits) {
   for (const name of ['Back', 'Cancel', 'Change a setting']) await button(page, name).click()
   await preview('retention.ms', '1d')
   await button(page, 'Change the setting anyway').waitFor()
-  match(await loss.innerText(), /at most 3 of 4 records, written up to about \d{4}-.*not read them: slow\/<b> \(2 records\)/)
+  match(await loss.innerText(), /at most 3 of 4 records, written up to about \d{4}-.*not read them: slow\/<b> \(2 records\).*The bin keeps these records/)
   await fits(page, 'loss')
   await button(page, 'Back').click()
   await preview('retention.ms', '3d')

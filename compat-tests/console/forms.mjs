@@ -5,6 +5,7 @@ import { strictEqual } from 'node:assert'
 import { setTimeout } from 'node:timers/promises'
 import kafkajs from 'kafkajs'
 import { chromium } from 'playwright-core'
+import { binCases } from './bin.mjs'
 import { submitLogin } from './form.mjs'
 import { listCases } from './lists.mjs'
 import { startBroker } from './load.mjs'
@@ -100,7 +101,7 @@ try {
   browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: ['--no-sandbox'] })
   await logIn()
   // The last case of sending ends the session.
-  for (const [name, run] of Object.entries({ ...listCases(cluster), ...previewCases(cluster), ...sendCases(cluster) })) {
+  for (const [name, run] of Object.entries({ ...listCases(cluster), ...previewCases(cluster), ...binCases(cluster), ...sendCases(cluster) })) {
     if (CHOSEN.test(name)) await check(name, run)
   }
 } finally {

@@ -1,21 +1,8 @@
 // The cases of forms.mjs with previews of changes, and with the advice of the start page.
 
 import { doesNotMatch, match, notStrictEqual } from 'node:assert'
-import { button, fillLogin, sees } from './form.mjs'
+import { button, fillLogin, preview, sees } from './form.mjs'
 import { fits } from './layout.mjs'
-
-// Opens a dialog, fills in its fields by their names, and returns the text of the preview.
-async function preview (page, offer, fields) {
-  await button(page, offer).click()
-  for (const [name, value] of Object.entries(fields)) {
-    const field = page.locator(`dialog [name="${name}"]`)
-    const kind = await field.evaluate(element => element.type)
-    await (kind === 'checkbox' ? field.check() : kind === 'select-one' ? field.selectOption(value) : field.fill(value))
-  }
-  await button(page, 'Preview').click()
-  await page.locator('.plan').waitFor()
-  return page.locator('.plan').innerText()
-}
 
 export const previewCases = ({ admin, change, create, open, producer }) => ({
   async 'a preview warns of a star in a prefix' (page) {

@@ -31,7 +31,7 @@ final class RouteCases {
         });
     }
 
-    private static String url(Site site, String path) throws Exception {
+    static String url(Site site, String path) throws Exception {
         site.main();
         return site.console() + "/api/" + path;
     }
@@ -98,7 +98,7 @@ final class RouteCases {
     }
 
     /** Asks for the preview, and then confirms it. */
-    private static Case.Job change(Site site, String path, String json) throws Exception {
+    static Case.Job change(Site site, String path, String json) throws Exception {
         String url = url(site, path);
         String body = json.replace('\'', '"');
         return () -> Http.post(url + "?apply", Http.post(url, body));

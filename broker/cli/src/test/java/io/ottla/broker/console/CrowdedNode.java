@@ -159,6 +159,7 @@ final class CrowdedNode implements AutoCloseable {
     /** The topic and the group "wide" have many partitions, "large" has large messages, and "calm" is nearly empty. */
     void fill() throws Exception {
         try (Admin admin = Admin.create(clientOf("greedy"))) {
+            admin.createTopics(List.of(topic("binned", WIDE_PARTITIONS))).all().get();
             admin.createTopics(List.of(topic("wide", WIDE_PARTITIONS), topic("large", 10), topic("calm", 1)))
                     .all()
                     .get();
@@ -172,6 +173,7 @@ final class CrowdedNode implements AutoCloseable {
             addRules(admin);
             addRightsOfModest(admin);
             addMessages();
+            admin.deleteTopics(List.of("binned")).all().get();
             admin.alterConsumerGroupOffsets(
                             "wide",
                             IntStream.range(0, WIDE_PARTITIONS)
@@ -264,6 +266,9 @@ final class CrowdedNode implements AutoCloseable {
             String large = "\u0001".repeat(1_000_000);
             for (int index = 0; index < 30; index++) {
                 var unused = producer.send(new ProducerRecord<>("large", index % 10, "key", large));
+            }
+            for (int index = 0; index < WIDE_PARTITIONS; index++) {
+                var unused = producer.send(new ProducerRecord<>("binned", index, "key", "value"));
             }
             for (int index = 0; index < 20 * WIDE_PARTITIONS; index++) {
                 var unused = producer.send(new ProducerRecord<>(

@@ -63,6 +63,8 @@ class ActionsTest {
                     "topics",
                     "topics/t/deletion",
                     "topics/t/emptying",
+                    "bin/t/undelete",
+                    "bin/t/purge",
                     "topics/t/partitions",
                     "subjects",
                     "topics/t/settings",

@@ -26,6 +26,7 @@ class RightsOfEachLoginTest {
     /**
      * The status for each of {@link ConsoleWithLogins#USERS}, the path below {@code /api/}, and the body of a POST. A
      * dash leaves out a request that takes seconds. A list leaves out what its user may not see, and so has status 200.
+     * The broker has no bin, so a user with the rights for it gets another error than 403.
      */
     private static final String TABLE = """
             200 200 200 now
@@ -34,6 +35,7 @@ class RightsOfEachLoginTest {
             200 200 200 history
             200 200 200 traffic
             200 200 200 topics
+            200 200 200 bin
             200 200 200 groups
             200 200 200 subjects
             -   -   200 hot
@@ -61,6 +63,8 @@ class RightsOfEachLoginTest {
             200 403 403 topics {'name':'new'}
             200 200 403 topics/orders/deletion {}
             200 200 403 topics/orders/emptying {}
+            422 403 403 bin/orders/undelete {}
+            404 404 403 bin/orders/purge {}
             200 200 403 topics/orders/partitions {'partitions':2}
             200 200 403 topics/orders/settings {'name':'retention.ms','value':'1'}
             200 200 403 groups/readers/settings {'name':'share.auto.offset.reset','value':'earliest'}

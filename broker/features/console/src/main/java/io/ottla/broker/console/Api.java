@@ -3,6 +3,7 @@ package io.ottla.broker.console;
 import io.ottla.broker.console.access.AccessPages;
 import io.ottla.broker.console.access.OwnAuthorizer;
 import io.ottla.broker.console.action.Actions;
+import io.ottla.broker.console.action.BinList;
 import io.ottla.broker.console.action.Declarations;
 import io.ottla.broker.console.action.Writes;
 import io.ottla.broker.console.history.HistoryPages;
@@ -69,6 +70,7 @@ import java.util.function.Supplier;
  *   GET  /api/topics/NAME/letters       next; see {@link LetterPages}
  *   POST /api/topics/NAME/replay        apply
  *   POST /api/topics/NAME/messages      see {@link MessageSender}
+ *   GET  /api/bin                       find, limit
  *   GET  /api/groups                    find, limit
  *   GET  /api/groups/NAME
  *   GET  /api/groups/NAME/settings      changeable
@@ -202,11 +204,7 @@ final class Api {
                 shared.get(address, () -> asClient(LEADER_TIMEOUT_MS, client -> RecordCounts.of(client, name)));
             case "topics/NAME/users" ->
                 asked(address, client -> new AccessPages(client, authorizer).ofTopic(name, query));
-            case "topics/NAME/messages" -> {
-                MessageWindow window = MessageWindow.of(query);
-                Work reading = client -> new MessageReader(client, name, window, () -> decoder(schemas)).read();
-                yield shared.get(address, () -> asClient(reading));
-            }
+            case "topics/NAME/messages" -> messages(address, name, query, schemas);
             case "topics/NAME/search" -> search(name, query, schemas);
             case "topics/NAME/letters" -> letters(name, query);
             case "topics/NAME/encodings" ->
@@ -214,6 +212,7 @@ final class Api {
             case "topics/NAME/hot" ->
                 sampled(client -> hot(schemas, new HotFinder(client).inTopic(Fetches.topic(client, name))));
             case "hot" -> sampled(client -> hot(schemas, new HotFinder(client).inCluster(Topics.all(client))));
+            case "bin" -> asked(address, client -> new BinList(client).page(query));
             case "groups" -> computed(watch.view(), address, view -> Pages.groups(view, query));
             case "groups/NAME" -> groupPage(address, name);
             case "groups/NAME/settings" -> settings(address, Configured.group(name), query);
@@ -277,6 +276,12 @@ final class Api {
             return asked(address, client -> group(new LoneGroup(client, copies).within(view, name), name));
         }
         return seen(view, address, seen -> group(seen, name));
+    }
+
+    private byte[] messages(String address, String topic, Query query, Optional<SchemaSight> schemas) throws Exception {
+        MessageWindow window = MessageWindow.of(query);
+        Work reading = client -> new MessageReader(client, topic, window, () -> decoder(schemas)).read();
+        return shared.get(address, () -> asClient(reading));
     }
 
     private byte[] search(String topic, Query query, Optional<SchemaSight> schemas) throws Exception {

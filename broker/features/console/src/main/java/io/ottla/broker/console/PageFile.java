@@ -43,6 +43,7 @@ record PageFile(String type, byte[] content) {
             Map.entry("/topic.js", SCRIPT),
             Map.entry("/group.js", SCRIPT),
             Map.entry("/letters.js", SCRIPT),
+            Map.entry("/bin.js", SCRIPT),
             Map.entry("/console.js", SCRIPT));
 
     /**

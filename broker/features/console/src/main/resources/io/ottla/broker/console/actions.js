@@ -23,6 +23,8 @@ function settingValue (name, value) {
   return [plain(value), inWords && value >= 1000 && value <= Number.MAX_SAFE_INTEGER && quiet(` (${inWords(Number(value))})`)]
 }
 
+const messagesUpTo = count => (count === null ? 'unknown' : count === 0 ? 'none' : `up to ${whole.format(count)}`)
+
 const linesOf = input => input.value.split('\n').filter(line => line.trim() !== '')
 
 const topicCreation = () => ({
@@ -56,24 +58,24 @@ const topicDeletion = topic => ({
   verb: 'Delete the topic',
   next: '#/topics',
   returnsWith: ' without its messages',
-  fields: () => [h('p', null, 'This deletes the topic with all its messages and settings, and the offsets that groups have in it. Stop its producers first.')],
-  wish: () => ({}),
+  fields: () => [h('p', null, 'This deletes the topic with all its messages and settings, and the offsets that groups have in it. Stop its producers first.'),
+    h('div', null, mayOnTopic(topic.name, 'ALTER_CONFIGS', 'DESCRIBE_CONFIGS') &&
+      h('label', { class: 'check' }, h('input', { name: 'skipBin', type: 'checkbox' }), 'skip the bin, and erase the messages'))],
+  wish: ({ skipBin }) => ({ skipBin: skipBin?.checked }),
   preview: plan => [
     figures(['Topic', plan.topic], ['Partitions', whole.format(plan.partitionCount)],
-      ['Messages', plan.recordCount === null ? 'unknown' : plan.recordCount === 0 ? 'none' : `up to ${whole.format(plan.recordCount)}`]),
+      ['Messages', messagesUpTo(plan.recordCount)]),
     h('div', null, plan.id === topic.id && figures(sizeFigure(topic), ['Read by', readers(topic, topic)])),
-    h('p', { class: 'warning' }, plan.declared ? 'The loss of the messages cannot be undone.' : 'This cannot be undone.', plan.recordCount !== 0 && ' It includes messages that arrive meanwhile.',
+    h('p', { class: 'warning' }, plain(plan.fate.text), plan.recordCount !== 0 && ' Messages that arrive meanwhile are deleted too.',
       topic.tiers && ' The messages in the bucket are deleted, too.')
   ],
-  outcome: done => `Deleted the topic ${done.topic}`
+  outcome: done => `Deleted the topic ${done.topic}${done.skipBin ? ', and kept nothing in the bin' : ''}`
 })
-
-const FATE_OF_DELETED_RECORDS = 'This cannot be undone.'
 
 const losesRecords = plan => plan.loss?.none === false
 
-/** Tells which records a change deletes, and which groups have not read them. */
-const lossNote = plan => h('p', { class: losesRecords(plan) ? 'loss warning' : 'loss' }, plan.loss && plain(plan.loss.text), losesRecords(plan) && ` ${FATE_OF_DELETED_RECORDS}`)
+/** Tells which records a change deletes, which groups have not read them, and whether the bin keeps them. */
+const lossNote = plan => h('p', { class: losesRecords(plan) ? 'loss warning' : 'loss' }, plan.loss && plain(plan.loss.text), losesRecords(plan) && ` ${plain(plan.loss.fate.text)}`)
 
 const topicEmptying = topic => ({
   subject: topic.name,
@@ -83,7 +85,7 @@ const topicEmptying = topic => ({
   fields: () => [h('p', null, 'This deletes all messages. The topic, its settings and the offsets of groups stay.')],
   wish: () => ({}),
   preview: plan => [
-    figures(['Topic', plan.topic], ['Messages', plan.recordCount === 0 ? 'none' : `up to ${whole.format(plan.recordCount)}`]),
+    figures(['Topic', plan.topic], ['Messages', messagesUpTo(plan.recordCount)]),
     h('div', null, plan.id === topic.id && figures(['Read by', readers(topic, topic)])),
     lossNote(plan),
     h('p', null, 'Messages that arrive after this preview stay.')

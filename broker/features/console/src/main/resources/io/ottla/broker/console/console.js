@@ -13,7 +13,7 @@ const ROUTES = [[/^#?\/?$/, now], [/^#\/topics$/, topics],
   [/^#\/letters\/(.+)$/, name => new Letters(name)],
   [/^#\/traffic$/, allTraffic], [/^#\/traffic\?/, () => trafficOf(new URLSearchParams(location.hash.replace(/^.*?\?/, '')))],
   [/^#\/groups$/, groups], [/^#\/groups\/(.*)$/, group], [/^#\/cluster$/, cluster], [/^#\/subjects$/, subjects],
-  [/^#\/teams$/, allTeams],
+  [/^#\/teams$/, allTeams], [/^#\/bin$/, bin],
   [/^#\/access(?:\/users)?$/, users], [/^#\/access\/users\/(.*)$/, name => new User(name)], [/^#\/access\/acls$/, acls], [/^#\/access\/quotas$/, quotas],
   [/^#\/subjects\/([^/]+)\/(\d+)$/, (name, version) => new Subject(name, Number(version))], [/^#\/subjects\/(.+)$/, name => new Subject(name)]]
 

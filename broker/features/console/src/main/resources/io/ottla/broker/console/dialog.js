@@ -26,6 +26,7 @@ const declaredNote = change => h('span', { class: 'warning' }, `The next start b
  * `preview` shows the broker's plan for that wish, and `outcome` says what was done. A change that ends its page names the `next` one.
  * Such a change has a red button, like one that `isFinal`. `secrets` (if any) reads the fields that only the confirmation sends.
  * `returnsWith` (if any) tells how a declared thing returns after its removal.
+ * A slow change has words for while it is `busy`, and for the `silence` after which the page stops waiting.
  * The dialog itself shows a plan's `warnings`, and its confirmation then says "anyway". So it does if `isRisky` (if any) holds for the plan.
  */
 class Dialog {
@@ -98,12 +99,12 @@ class Dialog {
       this.change.next && this.element.open ? goTo(this.change.next) : refresh()
       this.element.close()
       announce(this.change.outcome(done), done.declared && ['. ', declaredNote(this.change)])
-    }, 'The broker did not respond. The change may have been made: look before you try again.')
+    }, { busy: this.change.busy, silence: this.change.silence ?? 'The broker did not respond. The change may have been made: look before you try again.' })
   }
 
   /** Runs one step at a time. After a failure, the user is back at the form. */
-  async attempt (step, silence) {
-    if (this.last.isBusy || await this.last.run(step, { silence })) return
+  async attempt (step, words) {
+    if (this.last.isBusy || await this.last.run(step, words)) return
     this.element.open ? this.showForm() : announce(this.last.line)
   }
 }

@@ -140,6 +140,7 @@ const topics = (search = new HotSearch('hot')) => list('Topics', 'topics', {
   fields: change => [
     h('label', null, 'First', h('select', { name: 'sort', onchange: change }, options({ rate: 'busiest', ...mayOnCluster('DESCRIBE') && { size: 'largest' }, name: 'by name' }))),
     h('label', null, h('input', { type: 'checkbox', name: 'internal', onchange: change }), 'internal'),
+    h('a', { href: '#/bin' }, 'Bin'),
     h('div', { class: 'actions' }, mayOnAnyTopic('READ') && search.button(), (mayOnAnyTopic('CREATE') || mayOnCluster('CREATE')) && offer('New topic', topicCreation))
   ]
 }, it => [search.show(), topicTable(it)])
@@ -166,7 +167,7 @@ const groups = () => list('Groups', 'groups', { values: {}, fields: () => [] }, 
 
 /** The last change of a group's members. Its time is in UTC, and shown like all others in the time zone of the user. */
 const lastChange = group => group.lastChange.replace(/^(.*) at ([\d-]+T[\d:]+Z)$/s,
-  (all, who, at) => `${shortened(who)} at ${time(Date.parse(at)).replace(/\.\d+$/, '')}`)
+  (all, who, at) => `${shortened(who)} at ${wholeTime(Date.parse(at))}`)
 
 const STATES = { stable: 'good', empty: 'idle', dead: 'bad' }
 const stateOf = group => h('span', { class: `state ${STATES[group.state.toLowerCase()] ?? 'warning'}` }, group.state)

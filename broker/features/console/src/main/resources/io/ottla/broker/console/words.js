@@ -42,6 +42,8 @@ function time (ms) {
   return localIso(Date.now()).startsWith(day) ? hour : `${day} ${hour}`
 }
 
+const wholeTime = ms => time(ms).replace(/\.\d+$/, '')
+
 /** Stands for what the user may not know. The broker sends null for it. */
 const hidden = () => quiet('hidden')
 const known = (value, show) => (value === null || value === undefined ? hidden() : show(value))

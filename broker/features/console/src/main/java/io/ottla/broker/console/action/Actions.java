@@ -104,6 +104,8 @@ public record Actions(
             case "topics" -> new TopicCreation(client);
             case "topics/NAME/deletion" -> new TopicDeletion(client, route.name());
             case "topics/NAME/emptying" -> new TopicEmptying(client, route.name());
+            case "bin/NAME/undelete" -> new TopicUndelete(client, route.name());
+            case "bin/NAME/purge" -> new BinPurge(client, route.name());
             case "topics/NAME/partitions" -> new TopicGrowth(client, route.name());
             case "topics/NAME/settings" -> new SettingChange(client, Configured.topic(route.name()));
             case "groups/NAME/settings" -> new SettingChange(client, Configured.group(route.name()));

@@ -1,5 +1,6 @@
 package io.ottla.broker.console.action;
 
+import io.ottla.broker.bin.undelete.Fate;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.ClusterClient;
@@ -14,6 +15,7 @@ import io.ottla.wire.io.ApiMessage;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,29 +33,43 @@ record LossCount(ClusterClient client) {
 
     /** @param value null to remove the setting. The result is empty unless a retention becomes stricter */
     Optional<JsonObject> ofSetting(ConfigResource resource, String key, String value) throws IOException {
+        Optional<RetentionPreview.Told> told;
         try {
-            return new RetentionPreview(new Bounded(client), ClientClock.REAL.nowMs())
-                    .of(resource, value == null ? Map.of() : Map.of(key, value), value == null ? Set.of(key) : Set.of())
-                    .map(told -> toJson(told.loss(), told.text()));
+            told = new RetentionPreview(new Bounded(client), ClientClock.REAL.nowMs())
+                    .of(
+                            resource,
+                            value == null ? Map.of() : Map.of(key, value),
+                            value == null ? Set.of(key) : Set.of());
         } catch (SkippedAnswerException tooManyPartitions) {
-            return Optional.of(toJson(RecordLoss.unknown(RecordLoss.Doubt.EXTENT)));
+            told = Optional.of(told(RecordLoss.unknown(RecordLoss.Doubt.EXTENT)));
         }
+        return told.isEmpty() ? Optional.empty() : Optional.of(toJson(told.get(), Fate.Cause.RETENTION, resource));
     }
 
     JsonObject of(Emptying emptying) throws IOException {
+        RecordLoss loss;
         try {
-            return toJson(emptying.loss(new Bounded(client)));
+            loss = emptying.loss(new Bounded(client));
         } catch (SkippedAnswerException tooManyPartitions) {
-            return toJson(RecordLoss.unknown(RecordLoss.Doubt.EXTENT));
+            loss = RecordLoss.unknown(RecordLoss.Doubt.EXTENT);
         }
+        return toJson(told(loss), Fate.Cause.EMPTYING, ConfigResource.topic(emptying.topic()));
     }
 
-    private static JsonObject toJson(RecordLoss loss) {
-        return toJson(loss, loss.text("This", ZoneId.systemDefault()));
+    private static RetentionPreview.Told told(RecordLoss loss) {
+        return new RetentionPreview.Told(loss, loss.text("This", ZoneId.systemDefault()));
     }
 
-    private static JsonObject toJson(RecordLoss loss, String text) {
-        return new JsonObject().put("none", loss.isNone()).put("text", text);
+    private JsonObject toJson(RetentionPreview.Told told, Fate.Cause cause, ConfigResource resource)
+            throws IOException {
+        JsonObject json = new JsonObject().put("none", told.loss().isNone()).put("text", told.text());
+        if (told.loss().isNone()) {
+            return json;
+        }
+        Fate fate = resource.type() == ConfigResource.Type.TOPIC
+                ? Fate.of(client, cause, List.of(resource.name())).get(resource.name())
+                : Fate.ofDefault(client);
+        return json.put("fate", fate.toJson());
     }
 
     private record Bounded(ClusterClient client) implements BrokerCalls {

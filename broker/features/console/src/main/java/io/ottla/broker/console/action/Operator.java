@@ -7,6 +7,7 @@ import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.provision.plan.ClusterTopics;
 import io.ottla.controller.access.Operation;
+import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
 import java.util.List;
@@ -25,6 +26,13 @@ record Operator(ClusterClient client) {
                 Refusal.check("the cluster", Nodes.registered(client, true)).clusterAuthorizedOperations();
         if ((allowed & Operation.ALTER.bit()) == 0) {
             throw new Refusal(Refusal.FORBIDDEN, "you lack the right to alter the cluster");
+        }
+    }
+
+    /** For a topic that need not exist, whose rights no broker tells. The brokers still decide the change itself. */
+    void requireOnName(String topic, Operation needed, String verb) throws Refusal {
+        if (client.rights().lacks(needed, ResourceKind.TOPIC, topic)) {
+            throw new Refusal(Refusal.FORBIDDEN, "you lack the right to " + verb + " topic " + topic);
         }
     }
 

@@ -1,10 +1,15 @@
 package io.ottla.broker.console.action;
 
+import io.ottla.broker.bin.undelete.Bypass;
+import io.ottla.broker.bin.undelete.Fate;
 import io.ottla.broker.console.request.Fields;
 import io.ottla.broker.console.request.Refusal;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.broker.peer.client.Patience;
+import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.controller.access.Operation;
@@ -22,11 +27,20 @@ import java.util.function.Supplier;
  */
 record TopicDeletion(ClusterClient client, String name) implements Action {
     private static final int TIMEOUT_MS = 10_000;
+    private static final String SKIP_BIN = "skipBin";
+    private static final String FATE = "fate";
 
     @Override
     public JsonObject preview(Fields wish) throws IOException, Refusal {
-        wish.allowNone();
-        return lossOf(deletable()).toJson();
+        wish.allow(SKIP_BIN);
+        JsonObject plan = lossOf(deletable()).toJson();
+        if (skipsBin(wish)) {
+            turnBinOff(true);
+            return plan.put(SKIP_BIN, true).put(FATE, Fate.SKIPS_BIN.toJson());
+        }
+        return plan.put(
+                FATE,
+                Fate.of(client, Fate.Cause.DELETION, List.of(name)).get(name).toJson());
     }
 
     @Override
@@ -39,7 +53,7 @@ record TopicDeletion(ClusterClient client, String name) implements Action {
         if (!name.equals(plan.textOrNull("topic"))) {
             throw Refusal.wrong("the body must be the response to a preview for topic " + name);
         }
-        plan.allow("topic", "id", "partitionCount", "recordCount", Actions.APPLIED, Actions.DECLARED);
+        plan.allow("topic", "id", "partitionCount", "recordCount", SKIP_BIN, FATE, Actions.APPLIED, Actions.DECLARED);
         MetadataResponseTopic topic = deletable();
         if (!plan.text("id").equals(topic.topicId().toString())) {
             throw outdated("the topic was created again");
@@ -49,8 +63,52 @@ record TopicDeletion(ClusterClient client, String name) implements Action {
         if (wasEmpty && loss.recordCount() != 0) {
             throw outdated("the topic was empty, and may have messages now");
         }
-        Refusal.check(title(), Topics.delete(client, topic.topicId(), TIMEOUT_MS));
-        return loss.toJson();
+        List<String> turnedOff = skipsBin(plan) ? turnBinOff(false) : List.of();
+        try {
+            awaitBinOff(turnedOff);
+            Refusal.check(title(), Topics.delete(client, topic.topicId(), TIMEOUT_MS));
+        } catch (IOException | Refusal failure) {
+            new Bypass(client).turnOnFor(turnedOff);
+            throw failure;
+        }
+        return skipsBin(plan) ? loss.toJson().put(SKIP_BIN, true) : loss.toJson();
+    }
+
+    private static boolean skipsBin(Fields fields) throws Refusal {
+        return fields.has(SKIP_BIN) && fields.flag(SKIP_BIN);
+    }
+
+    /** Returns the topic's name, or nothing if it has no bin anyway. */
+    private List<String> turnBinOff(boolean validateOnly) throws IOException, Refusal {
+        Bypass bypass = new Bypass(client);
+        List<String> wasOn = bypass.neededFor(List.of(name));
+        if (!wasOn.isEmpty()) {
+            new Operator(client).topic(name, Operation.DESCRIBE_CONFIGS, "see the settings of");
+        }
+        for (Reply<Void> reply : bypass.turnOffFor(wasOn, validateOnly).values()) {
+            Refusal.check("cannot turn the bin off for " + title(), reply);
+        }
+        return wasOn;
+    }
+
+    private void awaitBinOff(List<String> names) throws Refusal {
+        if (names.isEmpty()) {
+            return;
+        }
+        try {
+            new Patience(ClientClock.REAL, TIMEOUT_MS).insist(() -> {
+                for (var broker : Topics.none(client).brokers()) {
+                    if (!Bypass.isOffAt(client.preferring(broker.nodeId()), names)) {
+                        throw new IOException("broker " + broker.nodeId() + " does not show that the bin is off");
+                    }
+                }
+            });
+        } catch (IOException behind) {
+            throw Refusal.unavailable("nothing was deleted: " + behind.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Refusal.unavailable("nothing was deleted, because the broker stops");
+        }
     }
 
     private static Refusal outdated(String cause) {

@@ -1,5 +1,5 @@
 /**
- * The changes that a user can make in the console: of topics, settings, groups, schemas, ACLs, users and quotas.
+ * The changes that a user can make in the console: of topics, the bin, settings, groups, schemas, ACLs, users and quotas.
  *
  * <pre>
  *   POST        a wish   ──► Action.preview ──► a plan, which the page shows
