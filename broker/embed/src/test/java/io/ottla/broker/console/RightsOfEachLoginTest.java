@@ -35,6 +35,7 @@ class RightsOfEachLoginTest {
             200 200 200 history
             200 200 200 traffic
             200 200 200 topics
+            200 200 200 teams
             200 200 200 bin
             200 200 200 groups
             200 200 200 subjects
@@ -47,6 +48,7 @@ class RightsOfEachLoginTest {
             -   -   403 topics/orders/hot
             200 200 403 topics/orders/messages
             200 200 403 topics/orders/search
+            200 200 403 topics/orders/letters
             200 200 200 topics/orders/encodings
             200 200 403 groups/readers
             200 200 403 groups/readers/settings
