@@ -77,6 +77,21 @@ final class Progress {
         changed.add(page);
     }
 
+    /** Adds the letters before these end offsets that were replayed from another topic. */
+    void inherit(Progress former, List<Long> endOffsets) throws LastingException {
+        for (Map.Entry<Position, BitSet> each : former.pages.entrySet()) {
+            Position page = each.getKey();
+            long end = page.partition() < endOffsets.size() ? endOffsets.get(page.partition()) : 0;
+            BitSet added = each.getValue().get(0, Math.clamp(end - page.offset(), 0, PAGE_OFFSETS));
+            added.andNot(pages.getOrDefault(page, new BitSet()));
+            if (!added.isEmpty()) {
+                requireRoomFor(page);
+                pages.computeIfAbsent(page, any -> new BitSet()).or(added);
+                changed.add(page);
+            }
+        }
+    }
+
     /** Drops the pages whose letters are all deleted. */
     void dropBefore(List<Long> startOffsets) {
         for (Position page : List.copyOf(pages.keySet())) {

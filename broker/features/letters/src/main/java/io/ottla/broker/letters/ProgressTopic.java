@@ -9,6 +9,7 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -58,6 +59,21 @@ record ProgressTopic(ClusterLink cluster, LetterTopic letters) {
 
     /** Reads what is committed now. A running replay may add to it. */
     Progress read() throws IOException {
+        return withInherited(readOwn());
+    }
+
+    /** An undeleted topic has a new id, and the progress of its letters is stored under the former one. */
+    private Progress withInherited(Progress progress) throws IOException {
+        Optional<LetterTopic> former = new FormerTopic(cluster, letters).find();
+        if (former.isPresent()) {
+            Progress earlier = new ProgressTopic(cluster, former.get()).readOwn();
+            earlier.dropBefore(letters.startOffsets());
+            progress.inherit(earlier, former.get().endOffsets());
+        }
+        return progress;
+    }
+
+    private Progress readOwn() throws IOException {
         Progress progress = new Progress(letters.id());
         var found = cluster.insist(() -> cluster.describe(name()));
         if (found.error() != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
@@ -74,13 +90,14 @@ record ProgressTopic(ClusterLink cluster, LetterTopic letters) {
     Progress readThrough(Uuid id, long ownOffset) throws IOException {
         Progress progress = new Progress(letters.id());
         try (var reader = new CommittedReader(cluster, id, partition(), 0)) {
-            return cluster.insist(() -> {
+            cluster.insist(() -> {
                 if (load(reader, ownOffset + 1, progress) != ownOffset) {
                     throw new IOException("an open transaction hides the end of the topic " + name());
                 }
                 return progress;
             });
         }
+        return withInherited(progress);
     }
 
     /** Returns the offset of the last record; -1 if there was none. */

@@ -1,0 +1,67 @@
+package io.ottla.broker.letters;
+
+import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.controller.image.ConfigResource;
+import io.ottla.storage.TopicPartition;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Finds the topic from which an undelete has brought letters back. They have the same offsets in both topics. */
+record FormerTopic(ClusterLink cluster, LetterTopic letters) {
+    private static final List<String> KEYS = List.of(OttlaConfigKeys.MIRROR_SOURCE, OttlaConfigKeys.MIRROR_STATE);
+
+    /**
+     * Returns the former topic, with the end offsets of the letters that came back. Later letters may have the offsets of
+     * letters that did not. Empty for any other topic, or if the user may not see its settings.
+     */
+    Optional<LetterTopic> find() throws IOException {
+        Optional<TopicMirror.Source> source = cluster.insist(this::source);
+        if (source.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Long> ends = endsBefore(source.get().firstEpoch());
+        return Optional.of(
+                new LetterTopic(source.get().clusterId(), source.get().topicId(), letters.startOffsets(), ends));
+    }
+
+    private Optional<TopicMirror.Source> source() throws IOException {
+        var told = Configs.describe(cluster.brokers(), List.of(ConfigResource.topic(letters.name())), KEYS)
+                .getFirst();
+        if (told.isForbidden()) {
+            return Optional.empty();
+        }
+        return TopicMirror.of(RefusedException.unless("describe the topic " + letters.name(), told)
+                        .values())
+                .map(TopicMirror::source)
+                .filter(TopicMirror.Source::isBin);
+    }
+
+    private List<Long> endsBefore(int epoch) throws IOException {
+        List<Long> ends = new ArrayList<>(cluster.offsets(letters.name(), PartitionReads.LATEST));
+        return cluster.insist(() -> {
+            List<LedPartition> all = new ArrayList<>();
+            for (int index = 0; index < ends.size(); index++) {
+                all.add(cluster.leaderOf(letters.id(), new TopicPartition(letters.name(), index)));
+            }
+            for (var led : LedPartition.byLeader(all).entrySet()) {
+                Map<TopicPartition, Integer> asked =
+                        led.getValue().stream().collect(Collectors.toMap(name -> name, _ -> PartitionReads.ANY_EPOCH));
+                var found = PartitionReads.endsOfEpoch(cluster.brokers(), led.getKey(), asked, _ -> epoch - 1);
+                if (found.size() < asked.size()) {
+                    throw new IOException("a partition of " + letters.name() + " has no leader that responds");
+                }
+                // A log without a later epoch tells no end.
+                found.forEach((name, end) -> ends.set(name.partition(), end < 0 ? ends.get(name.partition()) : end));
+            }
+            return List.copyOf(ends);
+        });
+    }
+}
