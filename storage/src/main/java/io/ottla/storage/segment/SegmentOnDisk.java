@@ -20,13 +20,16 @@ public record SegmentOnDisk(Disk disk, Path folder, long baseOffset) {
         }
     }
 
-    /** The size of the batches that begin before {@code offset}. */
+    /** The end position of the last readable batch that begins before {@code offset}; 0 if there is none. */
     public int bytesBefore(long offset) throws IOException {
         LogSegment segment = open();
         try {
-            return segment.find(offset)
-                    .map(batch -> batch.baseOffset() < offset ? batch.endPosition() : batch.position())
-                    .orElse(segment.sizeBytes());
+            Optional<RecordBatch> last = segment.headerBefore(offset);
+            return last.isEmpty()
+                    ? 0
+                    : segment.find(last.get().baseOffset())
+                            .map(batch -> batch.endPosition())
+                            .orElse(0);
         } finally {
             segment.close();
         }

@@ -143,6 +143,11 @@ final class SimulatedHost {
         failedDirs.add(dir);
     }
 
+    /** Lets the failed folders work again. A running node keeps them offline. */
+    void endDirFailures() {
+        failedDirs.clear();
+    }
+
     boolean hasFailedDir() {
         return !failedDirs.isEmpty();
     }

@@ -5,14 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.bin.undelete.Plan;
 import io.ottla.broker.bin.undelete.Wish;
 import io.ottla.controller.decide.CreateTopics;
-import io.ottla.storage.disk.sim.SimulatedDisk;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,11 +24,20 @@ class UndeleteTest {
     private static final String NAME = BinnedTopic.NAME;
 
     private static void delete(BinnedTopic topic) {
+        delete(topic, NAME);
+    }
+
+    private static void delete(BinnedTopic topic, String name) {
         topic.cluster.runUntil("the topic is deleted", 60_000, () -> {
-            topic.cluster.operator().deleteTopic(NAME);
+            topic.cluster.operator().deleteTopic(name);
             topic.cluster.run(500);
-            return topic.topic(NAME) == null;
+            return topic.topic(name) == null;
         });
+    }
+
+    /** Returns the notes of the undelete. */
+    private static BinnedTopic.Script<List<String>> undeletion(BinnedTopic topic, String name) {
+        return client -> topic.undeleteOf(client).run(topic.undeleteOf(client).plan(Wish.of(name)));
     }
 
     private static void restartOnly(BinnedTopic topic, int... ids) {
@@ -84,32 +94,82 @@ class UndeleteTest {
         }
     }
 
+    /** A volume that was remounted as read-only still shows its copy, which its broker cannot adopt. */
     @Test
-    void aLargeLogComesBackWithoutBeingRead() {
-        var plan = new ClusterPlan(Pace.HURRIED, 1, 2, Set.of(), _ -> "");
+    void aCopyInAnOfflineLogDirectoryIsPassedOver() {
+        var plan = new ClusterPlan(Pace.HURRIED, 3, 2, Set.of(ClusterPlan.Trait.SEVERAL_FOLDERS));
         try (var topic = new BinnedTopic(plan, new SplittableRandom(4))) {
-            topic.create("large", 1, Map.of());
-            for (int i = 0; i < 43; i++) {
-                topic.run(client -> client.write("large", 0, "-".repeat(100_000), Optional.empty()));
-            }
-            topic.cluster.operator().deleteTopic("large");
+            topic.fill(10);
+            SimulatedHost best =
+                    topic.cluster.host(topic.topic(NAME).partition(0).replicas().get(0));
+            Path dir = plan.logDirs().stream()
+                    .filter(each -> best.files().in(each).contains(each.resolve(NAME + "-0")))
+                    .findFirst()
+                    .orElseThrow();
+            delete(topic);
+            best.failDir(dir);
+            topic.create("other", 4, Map.of());
+            topic.cluster.run(3_000);
+            best.endDirFailures();
+
+            topic.checkWhole(topic.run(topic.undeletion()));
+        }
+    }
+
+    /** Broker 1 is killed before it has stored the start of its log, which it follows. */
+    @Test
+    void erasedRecordsStayAwayAfterAnInterruptedUndelete() {
+        try (var topic = new BinnedTopic(5, "")) {
+            String name = NAME + "-erased";
+            topic.cluster.operator().createTopic(name, List.of(1, 2, 3));
+            IntStream.range(0, 3).forEach(_ -> topic.run(client -> client.write(name, 0, "value", Optional.empty())));
+            topic.cluster.host(1).kill();
             topic.cluster.run(2_000);
-            topic.cluster.host(1).losePower();
-            topic.heal(NAME);
-            var reads = new AtomicInteger();
-            topic.cluster.host(1).disk().inject((operation, path) -> {
-                if (operation == SimulatedDisk.Operation.READ && path.toString().matches(".*/large-0/.*[.]log")) {
-                    reads.incrementAndGet();
-                }
-                return Optional.empty();
-            });
+            topic.heal(name);
+            topic.run(topic.deletionBefore(name, 0, 2));
+            topic.cluster.operator().deleteTopic(name);
+            topic.cluster.host(1).kill();
+            delete(topic, name);
+            topic.heal(name);
+            topic.cluster.run(2_500);
 
-            topic.run(client ->
-                    topic.undeleteOf(client).run(topic.undeleteOf(client).plan(Wish.of("large"))));
+            SimulatedCommand first = topic.begin(undeletion(topic, name), new ArrayList<>());
+            topic.cluster.runUntil("the topic is created", 60_000, () -> topic.topic(name) != null);
+            first.kill();
+            topic.cluster.run(500);
+            topic.run(undeletion(topic, name));
 
-            assertThat(reads).hasValueLessThan(4);
-            assertThat(topic.run(client -> client.readCommitted("large", 0)).keySet())
-                    .hasSize(43);
+            SortedMap<Long, String> found = topic.run(client -> client.readCommitted(name, 0));
+            assertThat(found).containsOnlyKeys(2L);
+        }
+    }
+
+    /** The deleted records share a segment with a later one, so the broker has to find their end. */
+    @Test
+    void damageAtTheEndOfOldRecordsLeavesTheSoundCopiesInTheBin() {
+        try (var topic = new BinnedTopic(6, "")) {
+            String name = NAME + "-damaged";
+            topic.cluster.operator().createTopic(name, List.of(1, 2, 3));
+            String value = "-".repeat(200);
+            IntStream.range(0, 3).forEach(_ -> topic.run(client -> client.write(name, 0, value, Optional.empty())));
+            topic.run(topic.deletionBefore(name, 0, 2));
+            topic.cluster.run(2_500);
+            StoredFiles files = topic.cluster.host(1).files();
+            Path log = topic.cluster.plan().logDirs().getFirst().resolve(name + "-0");
+            Path segment = files.segmentsIn(log).getFirst();
+            byte[] bytes = files.copyOf(segment);
+            Arrays.fill(bytes, bytes.length / 2, bytes.length * 5 / 6, (byte) 0x55);
+            files.write(segment, bytes);
+            topic.cluster.log().expectFindings();
+
+            assertThat(topic.run(undeletion(topic, name)))
+                    .singleElement()
+                    .asString()
+                    .contains("ends at offset 1 and not at 2");
+
+            assertThat(topic.run(undeletion(topic, name))).isEmpty();
+            SortedMap<Long, String> found = topic.run(client -> client.readCommitted(name + "-restored-2", 0));
+            assertThat(found).containsOnlyKeys(0L, 1L);
         }
     }
 

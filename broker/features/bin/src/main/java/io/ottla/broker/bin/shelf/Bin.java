@@ -147,13 +147,15 @@ public final class Bin implements LogBin, SegmentBin {
                         .toList());
     }
 
+    /** Leaves out offline log directories. Their copies may be readable, but no topic can adopt them. */
     public CompletableFuture<Inspection> inspect(Origin origin) {
         return onKeeper(() -> {
             ClusterImage image = views.get().image();
             TopicImage live = image.topics().topic(origin.topicId());
             Optional<TopicFacts> facts = Optional.empty();
             Map<Integer, Copy> copies = new TreeMap<>();
-            for (Shelf.Item item : shelf.of(origin)) {
+            for (Shelf.Item item :
+                    shelf.of(origin).stream().filter(this::isOnline).toList()) {
                 int index = item.holding().partition();
                 Optional<KeptLog> log =
                         item.deletion().isPresent() ? KeptLog.in(room.dirs().disk(), item.folder()) : Optional.empty();
@@ -170,6 +172,10 @@ public final class Bin implements LogBin, SegmentBin {
             }
             return new Inspection(facts, List.copyOf(copies.values()));
         });
+    }
+
+    private boolean isOnline(Shelf.Item item) {
+        return !room.dirs().offline().contains(item.logDir());
     }
 
     /**

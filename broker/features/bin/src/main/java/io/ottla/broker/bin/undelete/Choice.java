@@ -60,7 +60,7 @@ record Choice(int partition, List<Integer> replicas, Offsets offsets, Flaw flaw)
         List<Choice> choices = new ArrayList<>();
         for (int index = 0; index < topic.partitions(); index++) {
             List<Offer> ranked = offers.getOrDefault(index, List.of()).stream()
-                    .sorted(bestFirst(kind))
+                    .sorted(bestFirst(kind, topic))
                     .toList();
             List<Integer> others = new ArrayList<>(running);
             Collections.rotate(others, -index);
@@ -83,15 +83,20 @@ record Choice(int partition, List<Integer> replicas, Offsets offsets, Flaw flaw)
         return choices;
     }
 
-    /** Of equal copies, the former preferred leader's comes first. */
-    private static Comparator<Offer> bestFirst(Kind kind) {
+    /**
+     * Of equal copies, the former preferred leader's comes first. A copy with an earlier start has missed a deletion, and would
+     * serve those records until the undelete moves its start.
+     */
+    private static Comparator<Offer> bestFirst(Kind kind, TopicFacts topic) {
         Comparator<Offer> worstFirst = switch (kind) {
             case TOPIC ->
                 Comparator.comparing((Offer offer) ->
                                 offer.wasInSync() && !offer.copy().isDamaged())
                         .thenComparingInt(offer -> offer.copy().lastEpoch())
                         .thenComparingLong(offer -> offer.copy().offsets().end())
-                        .thenComparing(offer -> !offer.copy().isDamaged());
+                        .thenComparing(offer -> !offer.copy().isDamaged())
+                        .thenComparingLong(offer ->
+                                topic.isTiered() ? 0 : offer.copy().offsets().first());
             case OLD_RECORDS ->
                 Comparator.comparingLong(offer -> offer.copy().offsets().count());
         };
