@@ -9,7 +9,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -25,6 +27,9 @@ import org.apache.kafka.common.TopicPartition;
  *   <li>The key's partitions by these hashes are searched, and the newer half of its partitions by the other hashes.
  *   <li>If none has the key, all other records are searched.
  * </ol>
+ *
+ * <p>For {@code --latest}, only a later record in another partition can change the result. Those are searched too, if
+ * they are few.
  */
 final class KeyLookup {
     /** With up to this many offsets in the average partition, a sample saves little. */
@@ -34,6 +39,9 @@ final class KeyLookup {
     private static final int OFFSETS_FOR_A_SAMPLED_ONE = 100;
     private static final int SAMPLED_RECORDS_MAX = 20_000;
     private static final int SPOT_RECORDS_MIN = 3;
+
+    /** The most that {@link #rivalsFrom} adds to a lookup, by the sizes of the sampled records. */
+    private static final long RIVAL_BYTES_MAX = 32 << 20;
 
     /** The sampled places of each partition. */
     private enum Spot {
@@ -52,7 +60,11 @@ final class KeyLookup {
     private final Set<byte[]> spellings = new TreeSet<>(Arrays::compare);
     private final Set<Integer> homes = new TreeSet<>();
     private final Map<TopicPartition, Range> found = new HashMap<>();
+    private final LongSummaryStatistics sampledBytes = new LongSummaryStatistics();
     private boolean hasSchemaInHeaders;
+
+    /** Present if the key was found without a search of all partitions. */
+    private Optional<String> caveat = Optional.empty();
 
     /** @param ranges the chosen offsets, also of other topics */
     KeyLookup(WantedKey key, String topic, int partitionCount, Map<TopicPartition, Range> ranges, Printer printer) {
@@ -101,7 +113,7 @@ final class KeyLookup {
                     rest.put(partition, new Range(logs.get(partition).from(), range.from())));
             search(scan, rest);
         } else if (found.keySet().stream().allMatch(partition -> homes.contains(partition.partition()))) {
-            printer.warn("reading " + place + ", since a sample of its keys goes by " + hashes
+            caveat = Optional.of("reading " + place + ", since a sample of its keys goes by " + hashes
                     + ". If a producer chooses partitions itself, add --all-partitions");
         } else {
             printer.warn("searching all partitions, since the key is outside of " + place + ", where it belongs by "
@@ -109,6 +121,33 @@ final class KeyLookup {
             return inAllPartitions(scan);
         }
         return result();
+    }
+
+    /** Warns unless all partitions were searched. */
+    void tellOfCaveat() {
+        caveat.ifPresent(printer::warn);
+    }
+
+    /**
+     * Returns the ranges of the other partitions that may have a record of the key from this time on. If they are too
+     * large, it warns, and returns none.
+     */
+    Map<TopicPartition, Range> rivalsFrom(long timestampMs, Bounds bounds) {
+        if (caveat.isEmpty()) {
+            return Map.of();
+        }
+        Map<TopicPartition, Range> rivals = new HashMap<>(logs);
+        rivals.keySet().removeIf(partition -> homes.contains(partition.partition()));
+        if (timestampMs > 0) {
+            Map<TopicPartition, Long> firsts = bounds.firstOffsetsAt(rivals.keySet(), timestampMs);
+            rivals.replaceAll((partition, log) -> log.within(new Range(firsts.get(partition), Long.MAX_VALUE)));
+            rivals.values().removeIf(Range::isEmpty);
+        }
+        if (rivals.values().stream().mapToLong(Range::size).sum() * sampledBytes.getAverage() <= RIVAL_BYTES_MAX) {
+            return Map.copyOf(rivals);
+        }
+        tellOfCaveat();
+        return Map.of();
     }
 
     private void takeSample(Scan sampler, long records) {
@@ -134,6 +173,7 @@ final class KeyLookup {
     }
 
     private void note(ConsumerRecord<byte[], byte[]> record) {
+        sampledBytes.accept(Scan.heapBytesOf(record));
         if (record.key() != null) {
             sample.add(record.key(), record.partition());
             key.bytesBeside(record).ifPresent(spellings::add);

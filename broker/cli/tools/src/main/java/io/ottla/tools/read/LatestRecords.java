@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -70,15 +71,17 @@ final class LatestRecords implements Source {
         this.heapBytes = heapBytes;
     }
 
-    /** Call this once, before {@link #read}. */
-    LatestRecords find(Map<TopicPartition, Range> ranges) {
-        scan.read(ranges, record -> {
-            // A condition must not pick an old value, so it applies only to the newest record.
-            if (filter.isChosen(record)) {
-                note(record);
-            }
-            return Scan.Next.RECORD;
-        });
+    /**
+     * Call this once, before {@link #read}.
+     *
+     * @param rivals takes the newest timestamp that the ranges have, and returns further ranges to search
+     */
+    LatestRecords find(Map<TopicPartition, Range> ranges, LongFunction<Map<TopicPartition, Range>> rivals) {
+        gather(ranges);
+        gather(rivals.apply(places.values().stream()
+                .mapToLong(first -> newestOf(first).timestampMs)
+                .max()
+                .orElse(Long.MIN_VALUE)));
         long ties = places.values().stream().filter(LatestRecords::isTied).count();
         places.replaceAll((_, first) -> newestOf(first));
         int withDeleted = places.size();
@@ -94,6 +97,16 @@ final class LatestRecords implements Source {
             printer.warn((withDeleted == 1 ? "the key is" : "all keys are") + " deleted by a tombstone");
         }
         return this;
+    }
+
+    private void gather(Map<TopicPartition, Range> ranges) {
+        scan.read(ranges, record -> {
+            // A condition must not pick an old value, so it applies only to the newest record.
+            if (filter.isChosen(record)) {
+                note(record);
+            }
+            return Scan.Next.RECORD;
+        });
     }
 
     private void note(ConsumerRecord<byte[], byte[]> record) {

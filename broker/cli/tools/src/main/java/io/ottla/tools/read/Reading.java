@@ -140,7 +140,9 @@ final class Reading {
     }
 
     private Source sourceOf(Scan scan, Bounds bounds) {
-        Map<TopicPartition, Range> ranges = rangesOfKey(scan, bounds.ranges());
+        Map<TopicPartition, Range> chosen = bounds.ranges();
+        List<KeyLookup> lookups = lookupsIn(chosen);
+        Map<TopicPartition, Range> ranges = lookups.isEmpty() ? chosen : rangesOfKey(scan, lookups);
         if (filter.isSearch() || takesLatest || layout instanceof CsvLayout) {
             printer.showProgress(
                     Optional.of(() -> String.format(Locale.ROOT, "%,d records searched", filter.searched())));
@@ -148,8 +150,13 @@ final class Reading {
         if (takesLatest) {
             return new LatestRecords(
                             scan, filter, decoder, printer, Runtime.getRuntime().maxMemory())
-                    .find(ranges);
+                    .find(
+                            ranges,
+                            newestMs -> lookups.isEmpty()
+                                    ? Map.of()
+                                    : lookups.getFirst().rivalsFrom(newestMs, bounds));
         }
+        lookups.forEach(KeyLookup::tellOfCaveat);
         if (selection.last().isPresent() && !ranges.isEmpty()) {
             return visitor ->
                     new LastRecords(scan, bounds, ranges, selection.last().getAsInt()).read(filter, visitor);
@@ -163,15 +170,20 @@ final class Reading {
                         scan.read(ranges, record -> filter.test(record) ? visitor.visit(record) : Scan.Next.RECORD);
     }
 
-    /** Narrows the ranges to those that have the wanted key, if there is one. */
-    private Map<TopicPartition, Range> rangesOfKey(Scan scan, Map<TopicPartition, Range> ranges) {
+    /** Returns a lookup for each topic, or none if no key is wanted. */
+    private List<KeyLookup> lookupsIn(Map<TopicPartition, Range> ranges) {
         if (filter.key().isEmpty() || selection.last().orElse(1) == 0) {
-            return ranges;
+            return List.of();
         }
+        return selection.topics().stream()
+                .map(topic -> new KeyLookup(filter.key().get(), topic, partitionCounts.get(topic), ranges, printer))
+                .toList();
+    }
+
+    private Map<TopicPartition, Range> rangesOfKey(Scan scan, List<KeyLookup> lookups) {
         printer.showProgress(Optional.of(() -> "searching for the key"));
         Map<TopicPartition, Range> found = new HashMap<>();
-        for (String topic : selection.topics()) {
-            KeyLookup lookup = new KeyLookup(filter.key().get(), topic, partitionCounts.get(topic), ranges, printer);
+        for (KeyLookup lookup : lookups) {
             found.putAll(
                     searchesAll ? lookup.inAllPartitions(scan) : lookup.inLikelyPartitions(scan, sampler.orElse(scan)));
         }

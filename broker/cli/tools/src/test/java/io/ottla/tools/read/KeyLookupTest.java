@@ -96,6 +96,45 @@ class KeyLookupTest {
     }
 
     @Test
+    void aLaterValueInAnyPartitionIsTheLatest() {
+        fill(Partitioner.MURMUR2, PARTITIONS, 15_000);
+        add(Partitioner.MURMUR2, PARTITIONS, "a");
+        fill(Partitioner.MURMUR2, PARTITIONS, 500);
+        add(20, "a");
+        fill(Partitioner.MURMUR2, PARTITIONS, 500);
+
+        assertThat(values("--key", "a", "--latest")).containsExactly("a\t15502");
+        assertThat(logs.polled()).isLessThan(written / 4);
+        assertThat(read("--key", "a", "--latest").warnings()).isEmpty();
+    }
+
+    @Test
+    void aLaterTombstoneInAnyPartitionDeletesTheKey() {
+        add(Partitioner.MURMUR2, PARTITIONS, "a");
+        fill(Partitioner.MURMUR2, PARTITIONS, 3_000);
+        logs.add(20, ++written, "a", null);
+        fill(Partitioner.MURMUR2, PARTITIONS, 9_000);
+
+        assertThat(values("--key", "a", "--latest")).isEmpty();
+    }
+
+    @Test
+    void theLatestValueOfAnOldKeyInALargeTopicNeedsNoFullSearch() {
+        add(Partitioner.MURMUR2, PARTITIONS, "a");
+        String large = "x".repeat(2_000);
+        for (int count = 0; count < 24_000; count++) {
+            String key = "key-" + count;
+            logs.add(Partitioner.MURMUR2.partitionOf(key.getBytes(UTF_8), PARTITIONS), ++written, key, large);
+        }
+
+        Printed printed = read("--key", "a", "--latest");
+
+        assertThat(printed.output()).asString().isEqualTo("a\t1\n");
+        assertThat(printed.warnings()).singleElement().asString().contains("--all-partitions");
+        assertThat(logs.polled()).isLessThan(written / 8);
+    }
+
+    @Test
     void aProducerThatChoosesPartitionsCausesAFullSearch() {
         add(Partitioner.MURMUR2, PARTITIONS, "a");
         fill(Partitioner.MURMUR2, PARTITIONS, 6_000);

@@ -99,6 +99,6 @@ class LatestRecordsTest {
                 new ProgressBar(System.err, Terminal.NONE),
                 warnings::add);
         return new LatestRecords(new Scan(logs, printer), filter, decoder, printer, bytes)
-                .find(Map.of(new TopicPartition("t", 0), new Range(0, 300)));
+                .find(Map.of(new TopicPartition("t", 0), new Range(0, 300)), _ -> Map.of());
     }
 }
