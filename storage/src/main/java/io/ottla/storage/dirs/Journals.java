@@ -5,11 +5,14 @@ import io.ottla.storage.journal.Journal;
 import io.ottla.storage.journal.JournalFolder;
 import io.ottla.storage.log.SpaceReserve;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The journals of a broker's data folders, each made at its first use. Any thread may ask for one. */
 public final class Journals {
@@ -41,6 +44,14 @@ public final class Journals {
 
     private Journal create(Path logDir) {
         return new Journal(new JournalFolder(disk, logDir), bytesMax, reserve, threads.apply(logDir));
+    }
+
+    /** See {@link Journal#erase}. */
+    public CompletableFuture<Void> erase(List<LogDir> dirs) {
+        return CompletableFuture.allOf(dirs.stream()
+                .flatMap(dir -> Stream.ofNullable(byFolder.get(dir.path().toAbsolutePath())))
+                .map(Journal::erase)
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     /** Deletes the journal of a folder whose logs are closed. Returns false if the next start needs it. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -48,7 +49,7 @@ public final class Journal {
     /** Null until the first entry. */
     private JournalWriter writer;
 
-    private record Request(List<JournalEntry> entries, Consumer<Optional<Throwable>> done) {}
+    private record Request(List<JournalEntry> entries, boolean erases, Consumer<Optional<Throwable>> done) {}
 
     /** @param threads may block on the disk. The journal uses two at a time */
     public Journal(JournalFolder folder, long bytesMax, SpaceReserve reserve, Executor threads) {
@@ -98,7 +99,21 @@ public final class Journal {
 
     /** @param done is called on another thread, with a failure or when the entries are durable */
     public void submit(List<JournalEntry> entries, Consumer<Optional<Throwable>> done) {
-        requests.add(new Request(entries, done));
+        add(new Request(entries, false, done));
+    }
+
+    /** Forces the segments and empties the files, so that the journal has no copy of a deleted record. */
+    public CompletableFuture<Void> erase() {
+        CompletableFuture<Void> erased = new CompletableFuture<>();
+        add(new Request(
+                List.of(),
+                true,
+                cause -> cause.ifPresentOrElse(erased::completeExceptionally, () -> erased.complete(null))));
+        return erased;
+    }
+
+    private void add(Request request) {
+        requests.add(request);
         if (unanswered.getAndIncrement() == 0) {
             threads.execute(this::writeAll);
         }
@@ -110,10 +125,12 @@ public final class Journal {
             while (group.size() < count) {
                 group.add(requests.remove());
             }
-            if (failure.isEmpty()) {
+            if (failure.isEmpty() && !group.stream().allMatch(Request::erases)) {
                 write(group);
             }
-            group.forEach(request -> request.done().accept(failure));
+            for (Request request : group) {
+                request.done().accept(request.erases() ? eraseNow() : failure);
+            }
             group.clear();
         }
     }
@@ -135,6 +152,21 @@ public final class Journal {
             // The callers would otherwise wait for ever.
             failure = Optional.of(broken);
         }
+    }
+
+    private Optional<Throwable> eraseNow() {
+        try {
+            if (writer != null && failure.isEmpty()) {
+                writer.erase();
+            }
+        } catch (ShortageException passing) {
+            return Optional.of(passing);
+        } catch (IOException refused) {
+            fail(refused);
+        } catch (RuntimeException | Error broken) {
+            failure = Optional.of(broken);
+        }
+        return failure;
     }
 
     private void forceLater(UnforcedSegments segments) {

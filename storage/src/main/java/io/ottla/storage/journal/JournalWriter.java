@@ -8,6 +8,7 @@ import io.ottla.storage.log.SpaceReserve;
 import io.ottla.wire.io.DirectMemory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,6 +46,7 @@ final class JournalWriter {
     private long fileBytes;
     private long round;
     private long position;
+    private boolean hasBlocks;
     private boolean isAbandoned;
 
     JournalWriter(JournalFolder folder, long bytesMax, SpaceReserve reserve, Consumer<UnforcedSegments> onRoundEnded) {
@@ -105,6 +107,7 @@ final class JournalWriter {
                 endRound();
                 onRoundEnded.accept(ofLastRound);
             }
+            hasBlocks = true;
             file.write(position, block.seal(round));
             return true;
         } catch (ShortageException passing) {
@@ -161,6 +164,20 @@ final class JournalWriter {
     void forceSegments() throws IOException {
         endRound();
         ofLastRound.force();
+    }
+
+    /** Makes all entries needless, and then empties the files. */
+    void erase() throws IOException {
+        if (hasBlocks && folder.hasFiles()) {
+            forceSegments();
+            for (Path path : folder.files()) {
+                try (DiskFile used = folder.disk().open(path, Disk.Mode.WRITE)) {
+                    used.truncate(0);
+                    Fsync.once(used);
+                }
+            }
+            hasBlocks = false;
+        }
     }
 
     void close() throws IOException {

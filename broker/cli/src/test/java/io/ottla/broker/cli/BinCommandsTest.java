@@ -1,6 +1,7 @@
 package io.ottla.broker.cli;
 
 import static io.ottla.broker.provision.Resources.AUTHORIZER;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
@@ -9,8 +10,10 @@ import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -31,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class BinCommandsTest {
     private static final String MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
+    private static final String JOURNALED = " flush.messages=1 file.delete.delay.ms=1d";
     private static final List<Integer> PORTS = FreePorts.pick(2);
     private static final ShortFormUser ADMIN =
             new ShortFormUser(List.of("--bootstrap-server=localhost:" + PORTS.getFirst()));
@@ -76,7 +80,7 @@ class BinCommandsTest {
         Map<String, Object> config = Map.of("bootstrap.servers", "localhost:" + PORTS.getFirst());
         try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
             IntStream.range(0, records).forEach(i -> {
-                var _ = producer.send(new ProducerRecord<>(topic, i % 2, null, "value"));
+                var _ = producer.send(new ProducerRecord<>(topic, i % 2, null, "value of " + topic));
             });
         }
     }
@@ -95,6 +99,23 @@ class BinCommandsTest {
         return Stream.of(folder.resolve("data").toFile().list())
                 .filter(name -> name.startsWith(topic + "-"))
                 .toList();
+    }
+
+    private static List<Path> filesWithValuesOf(String topic) throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(folder.resolve("data"))) {
+            for (Path file : files.filter(path -> path.toString().matches(".*(journal/.|[.]log)"))
+                    .toList()) {
+                try {
+                    if (Files.readString(file, ISO_8859_1).contains("value of " + topic)) {
+                        found.add(file);
+                    }
+                } catch (NoSuchFileException ofAnotherTest) {
+                    // Its topic was deleted meanwhile.
+                }
+            }
+        }
+        return found;
     }
 
     @Test
@@ -146,27 +167,31 @@ class BinCommandsTest {
     }
 
     @Test
-    void aPurgeNeedsConsentAndLeavesNoFiles() {
-        fill("secrets", 3, "");
+    void aPurgeNeedsConsentAndLeavesNoFiles() throws IOException {
+        fill("secrets", 3, JOURNALED);
+        fill("secrets", 3, JOURNALED + " --if-not-exists");
         delete("secrets", 1);
 
-        assertThat(ADMIN.run(1, "bin purge secrets")).contains("up to 3 records", "--force");
+        assertThat(ADMIN.run(1, "bin purge secrets")).contains("up to 6 records", "--force");
+        assertThat(ADMIN.run(1, "bin purge secrets secrest --force")).contains("nothing of a topic secrest");
+        assertThat(filesWithValuesOf("secrets"))
+                .anyMatch(file -> file.toString().contains("journal"));
         assertThat(foldersOf("secrets")).hasSize(2);
         assertThat(ADMIN.run(0, "bin purge secrets --force")).contains("Purged the topic secrets");
 
         assertThat(foldersOf("secrets")).isEmpty();
+        assertThat(filesWithValuesOf("secrets")).isEmpty();
     }
 
     @Test
-    void aDeletionCanSkipTheBin() {
-        fill("erased", 3, "");
+    void aDeletionCanSkipTheBin() throws IOException {
+        fill("erased", 3, JOURNALED);
+        fill("erased", 3, JOURNALED + " --if-not-exists");
 
         assertThat(ADMIN.run(0, "topics delete erased --force --skip-bin")).doesNotContain("undelete");
 
-        Await.until(
-                Duration.ofMinutes(1),
-                () -> "no files",
-                () -> foldersOf("erased").isEmpty());
+        assertThat(foldersOf("erased")).isEmpty();
+        assertThat(filesWithValuesOf("erased")).isEmpty();
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.text.Words;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.controller.configdef.OttlaConfigKeys;
@@ -21,10 +22,13 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Brings records back from the bin, deletes them for good, or keeps them out of it. */
 public record BinChanges(CommandClient client, ClientClock clock, Outcome outcome) {
+    private static final long ERASURE_PATIENCE_MS = 60_000;
+
     /** @param progress gets a line before the undelete, which may take a while */
     public void undelete(Wish wish, Consumer<String> progress) throws IOException, InterruptedException {
         var undelete = new Undelete(client, clock, new SecureRandom(), Undelete.USUAL_PATIENCE_MS);
@@ -58,17 +62,18 @@ public record BinChanges(CommandClient client, ClientClock clock, Outcome outcom
         List<Entry> entries = new ArrayList<>(names.isEmpty() ? bins.entries() : List.of());
         for (String name : names) {
             if (!entries.addAll(bins.named(name, topicId))) {
-                outcome.note("the bin has nothing of a topic " + name + " that you may see");
+                outcome.problem("the bin has nothing of a topic " + name + " that you may see; see 'ottla bin list'");
             }
         }
         entries.stream()
                 .filter(entry -> entry.records() > 0)
                 .forEach(entry -> outcome.harm("up to " + Words.some(entry.records(), "record") + " of the topic "
                         + entry.origin().topic() + " can never be brought back"));
-        for (Entry entry : outcome.isSuccess() ? entries : List.<Entry>of()) {
-            if (!outcome.isDryRun()) {
-                bins.purge(entry.origin());
-            }
+        List<Entry> purged = outcome.isSuccess() ? entries : List.of();
+        if (!outcome.isDryRun()) {
+            bins.purge(purged.stream().map(Entry::origin).toList());
+        }
+        for (Entry entry : purged) {
             outcome.done(
                     "purge",
                     entry.origin().topic(),
@@ -78,6 +83,14 @@ public record BinChanges(CommandClient client, ClientClock clock, Outcome outcom
         if (!bins.unreached().isEmpty()) {
             outcome.problem("no answer came from " + Words.numbered("broker", bins.unreached())
                     + ", whose bin may have records. Repeat the purge when all brokers run");
+        }
+    }
+
+    void erase(List<String> names, Set<Uuid> deleted) throws InterruptedException {
+        try {
+            new Bypass(client).erase(names, deleted, new Patience(clock, ERASURE_PATIENCE_MS));
+        } catch (IOException unfinished) {
+            outcome.problem("the deleted records may still be on a disk: " + unfinished.getMessage());
         }
     }
 

@@ -204,6 +204,9 @@ public record TopicChanges(CommandClient client, ClientClock clock, Outcome outc
                 "the deletion",
                 (broker, address) ->
                         visible(broker, names).stream().noneMatch(topic -> deleted.contains(topic.topicId())));
+        if (skipsBin && !deleted.isEmpty() && !outcome.isDryRun()) {
+            new BinChanges(client, clock, outcome).erase(names, deleted);
+        }
         hint.addTo(outcome);
     }
 

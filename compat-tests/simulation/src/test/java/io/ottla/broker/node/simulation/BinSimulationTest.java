@@ -158,9 +158,7 @@ class BinSimulationTest {
             repeatUnderKills(
                     client -> client.insist(() -> {
                         Bins bins = Bins.of(client.command()).required();
-                        for (Entry entry : bins.entries()) {
-                            bins.purge(entry.origin());
-                        }
+                        bins.purge(bins.entries().stream().map(Entry::origin).toList());
                         if (!bins.unreached().isEmpty()) {
                             throw new IOException("a broker is down");
                         }

@@ -1,7 +1,10 @@
 package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.bin.field.BinField;
+import io.ottla.broker.bin.undelete.Bins;
 import io.ottla.broker.bin.undelete.Plan;
 import io.ottla.broker.bin.undelete.Wish;
 import io.ottla.controller.decide.CreateTopics;
@@ -170,6 +173,44 @@ class UndeleteTest {
             assertThat(topic.run(undeletion(topic, name))).isEmpty();
             SortedMap<Long, String> found = topic.run(client -> client.readCommitted(name + "-restored-2", 0));
             assertThat(found).containsOnlyKeys(0L, 1L);
+        }
+    }
+
+    @Test
+    void aCopyThatGoesAfterThePlanLeadsNoPartition() {
+        try (var topic = new BinnedTopic(5, "")) {
+            topic.fill(20);
+            int best = topic.topic(NAME).partition(0).replicas().get(0);
+            delete(topic);
+            Plan plan = topic.plan();
+            topic.run(client -> {
+                client.insist(() -> Bins.of(client.command()));
+                new BinField(client.command(), best).purge(plan.origin());
+                return true;
+            });
+
+            assertThatThrownBy(
+                            () -> topic.run(client -> topic.undeleteOf(client).run(plan)))
+                    .hasMessageContaining("broker " + best + " has just given up its copy");
+
+            topic.checkWhole(topic.run(topic.undeletion()));
+        }
+    }
+
+    @Test
+    void copiesOutlastTheirTimeWhileAnUndeleteHoldsThem() {
+        try (var topic = new BinnedTopic(6, "ottla.bin.retention.ms=5000")) {
+            topic.fill(5);
+            delete(topic);
+            Plan plan = topic.plan();
+            topic.run(client -> {
+                client.insist(() -> Bins.of(client.command()));
+                return new BinField(client.command(), 1).hold(plan.origin());
+            });
+
+            topic.cluster.run(8_000);
+
+            topic.checkWhole(topic.run(topic.undeletion()));
         }
     }
 

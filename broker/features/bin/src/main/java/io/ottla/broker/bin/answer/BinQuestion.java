@@ -60,7 +60,9 @@ public record BinQuestion(Bin bin, OffsetAnswers offsets, EndingAnswers endings,
 
     private CompletableFuture<JsonObject> answer(JsonFields question, Access access) {
         BinField.Ask ask = BinField.Ask.valueOf(question.text("ask"));
-        boolean isOfAnyUser = ask == BinField.Ask.LIST || (ask == BinField.Ask.PURGE && !question.has("restored"));
+        boolean isOfAnyUser = ask == BinField.Ask.LIST
+                || ask == BinField.Ask.ERASE
+                || (ask == BinField.Ask.PURGE && !question.has("restored"));
         if (!isOfAnyUser && !access.may(Operation.ALTER)) {
             return refused("you lack the right Alter on the cluster");
         }
@@ -69,7 +71,8 @@ public record BinQuestion(Bin bin, OffsetAnswers offsets, EndingAnswers endings,
                 CompletableFuture.completedFuture(
                         (question.has("outline") ? bin.contents(_ -> false) : list(access)).toJson());
             case PURGE -> purge(question, access);
-            case INSPECT -> inspect(Origin.of(question), access);
+            case ERASE -> erase(question, access);
+            case INSPECT -> inspect(Origin.of(question), question.has("holds"), access);
             case GROUP_COORDINATORS ->
                 CompletableFuture.completedFuture(offsets.coordination().toJson());
             case FIND_OFFSETS ->
@@ -101,9 +104,9 @@ public record BinQuestion(Bin bin, OffsetAnswers offsets, EndingAnswers endings,
         return bin.contents(visible::contains);
     }
 
-    private CompletableFuture<JsonObject> inspect(Origin origin, Access access) {
+    private CompletableFuture<JsonObject> inspect(Origin origin, boolean holds, Access access) {
         return access.may(Operation.READ, ResourceKind.TOPIC, origin.topic())
-                ? bin.inspect(origin).thenApply(Inspection::toJson)
+                ? bin.inspect(origin, holds).thenApply(Inspection::toJson)
                 : refused("you lack the right Read on the topic " + origin.topic());
     }
 
@@ -130,6 +133,17 @@ public record BinQuestion(Bin bin, OffsetAnswers offsets, EndingAnswers endings,
             }
             return new JsonObject();
         });
+    }
+
+    private CompletableFuture<JsonObject> erase(JsonFields question, Access access) {
+        Set<String> topics = Set.copyOf(question.objects("topics", each -> each.text("name")));
+        Set<Uuid> deleted = Set.copyOf(question.objects("deleted", each -> Uuid.parse(each.text("id"))));
+        if (topics.isEmpty()
+                || deleted.size() > topics.size()
+                || !topics.stream().allMatch(topic -> access.may(Operation.DELETE, ResourceKind.TOPIC, topic))) {
+            return refused("an erasure needs topics on which you have the right Delete");
+        }
+        return bin.erase(topics, deleted).thenApply(_ -> new JsonObject());
     }
 
     private static CompletableFuture<JsonObject> refused(String reason) {

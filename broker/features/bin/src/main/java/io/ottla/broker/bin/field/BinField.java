@@ -13,6 +13,7 @@ import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,10 +26,11 @@ import java.util.function.Function;
 public record BinField(BrokerCalls brokers, int brokerId) {
     private static final int TAG = PrivateTags.BIN;
 
-    /** The questions. Each may be repeated. All but the first two need {@code Alter} on the cluster. */
+    /** The questions. Each may be repeated. All but the first three need {@code Alter} on the cluster. */
     public enum Ask {
         LIST,
         PURGE,
+        ERASE,
         INSPECT,
         GROUP_COORDINATORS,
         FIND_OFFSETS,
@@ -60,6 +62,23 @@ public record BinField(BrokerCalls brokers, int brokerId) {
                         restored.entrySet(),
                         each -> each.getValue().toJson().put("partition", each.getKey()));
         ask(Ask.PURGE, question, Function.identity());
+    }
+
+    /**
+     * Deletes the copies of deleted records that are outside the bin. Needs {@code Delete} on the topics.
+     *
+     * @param deleted fails until the broker has deleted the topics with these ids
+     */
+    public void erase(Collection<String> topics, Collection<Uuid> deleted) throws IOException {
+        JsonObject question = new JsonObject()
+                .put("topics", topics, name -> new JsonObject().put("name", name))
+                .put("deleted", deleted, id -> new JsonObject().put("id", id.toString()));
+        ask(Ask.ERASE, question, Function.identity());
+    }
+
+    /** Like {@link #inspect}. The broker then keeps the copies for an undelete, even if it needs their room. */
+    public Inspection hold(Origin origin) throws IOException {
+        return ask(Ask.INSPECT, origin.toJson().put("holds", true), Inspection::of);
     }
 
     /** Also needs {@code Read} on the topic. */

@@ -15,12 +15,15 @@ import io.ottla.controller.image.ImageDelta;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.FoundPartition;
+import io.ottla.storage.dirs.LogDirs;
+import io.ottla.storage.dirs.PartitionFolder;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.environment.PendingDeletions.Deletion;
 import io.ottla.storage.log.environment.SegmentBin;
 import io.ottla.storage.retention.Retention;
 import io.ottla.wire.io.Uuid;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -147,9 +150,16 @@ public final class Bin implements LogBin, SegmentBin {
                         .toList());
     }
 
-    /** Leaves out offline log directories. Their copies may be readable, but no topic can adopt them. */
-    public CompletableFuture<Inspection> inspect(Origin origin) {
+    /**
+     * Leaves out offline log directories. Their copies may be readable, but no topic can adopt them.
+     *
+     * @param holds true to {@linkplain Shelf#hold keep the copies} for an undelete that begins now
+     */
+    public CompletableFuture<Inspection> inspect(Origin origin, boolean holds) {
         return onKeeper(() -> {
+            if (holds) {
+                shelf.hold(origin);
+            }
             ClusterImage image = views.get().image();
             TopicImage live = image.topics().topic(origin.topicId());
             Optional<TopicFacts> facts = Optional.empty();
@@ -185,6 +195,7 @@ public final class Bin implements LogBin, SegmentBin {
      */
     public CompletableFuture<Integer> purge(Origin origin, IntFunction<Offsets> chosen) {
         return onKeeper(() -> {
+            shelf.release(origin);
             int purged = 0;
             for (Shelf.Item item : shelf.of(origin)) {
                 Offsets offsets = chosen.apply(item.holding().partition());
@@ -197,14 +208,52 @@ public final class Bin implements LogBin, SegmentBin {
         });
     }
 
+    /**
+     * Deletes the copies outside the bin: the logs of these topics that wait for their deletion, and the journal.
+     *
+     * @param deleted fails until the broker has deleted the topics with these ids
+     */
+    public CompletableFuture<Void> erase(Set<String> topics, Set<Uuid> deleted) {
+        LogDirs dirs = room.dirs();
+        return onKeeper(() -> {
+                    if (deleted.stream().anyMatch(id -> views.get().nameOf(id) != null)
+                            || hasOpenLogOf(topics, deleted)) {
+                        throw new IOException("it has yet to delete the topic");
+                    }
+                    for (Deletion deletion : waitingOutsideTheBin()) {
+                        String folder =
+                                deletion.files().getFirst().getFileName().toString();
+                        if (PartitionFolder.parse(folder)
+                                .filter(log -> topics.contains(log.partition().topic()))
+                                .isPresent()) {
+                            deletion.run(dirs.disk());
+                        }
+                    }
+                    return dirs.online();
+                })
+                .thenCompose(dirs.journals()::erase);
+    }
+
+    private boolean hasOpenLogOf(Set<String> topics, Set<Uuid> ids) {
+        return room.dirs().online().stream()
+                .flatMap(dir -> room.dirs().partitionsIn(dir).stream())
+                .filter(name -> topics.contains(name.topic()))
+                .anyMatch(name ->
+                        ids.stream().anyMatch(id -> room.dirs().logOf(name, id).isPresent()));
+    }
+
+    private List<Deletion> waitingOutsideTheBin() {
+        Set<Path> kept = shelf.items().stream().map(Shelf.Item::folder).collect(Collectors.toSet());
+        return room.dirs().leftovers(0).stream()
+                .filter(deletion -> !kept.contains(deletion.files().getFirst()))
+                .toList();
+    }
+
     /** Ends the delay of all deleted logs that are not in the bin. Returns how many of them are left. */
     public CompletableFuture<Integer> finishDeletions() {
         return onKeeper(() -> {
             ClusterView view = views.get();
-            Set<Path> kept = shelf.items().stream().map(Shelf.Item::folder).collect(Collectors.toSet());
-            List<Deletion> waiting = room.dirs().leftovers(0).stream()
-                    .filter(deletion -> !kept.contains(deletion.files().getFirst()))
-                    .toList();
+            List<Deletion> waiting = waitingOutsideTheBin();
             Set<Path> folders = waiting.stream()
                     .map(deletion -> deletion.files().getFirst())
                     .collect(Collectors.toSet());

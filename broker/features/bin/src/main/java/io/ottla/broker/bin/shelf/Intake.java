@@ -71,16 +71,20 @@ final class Intake {
             return false;
         }
         LogCheckpoint checkpoint = log.checkpoint();
-        var label = new Label(
-                new Origin(Kind.TOPIC, topic.name(), topic.id()),
-                TopicFacts.of(last, topic),
-                PartitionFacts.of(index, topic.partition(index)),
-                new Offsets(checkpoint.logStartOffset(), Math.max(checkpoint.logStartOffset(), log.highWatermark())),
-                checkpoint.recoveryPoint(),
-                checkpoint.cleanedOffset(),
-                !condition.damage().isEmpty(),
-                room.keeper().nowMs());
         try {
+            // After a kill, the checkpoint may lie before records that were deleted earlier.
+            long first = Math.max(
+                    checkpoint.logStartOffset(),
+                    KeptSegments.in(disk, log.folder()).endOffset());
+            var label = new Label(
+                    new Origin(Kind.TOPIC, topic.name(), topic.id()),
+                    TopicFacts.of(last, topic),
+                    PartitionFacts.of(index, topic.partition(index)),
+                    new Offsets(first, Math.max(first, log.highWatermark())),
+                    checkpoint.recoveryPoint(),
+                    checkpoint.cleanedOffset(),
+                    !condition.damage().isEmpty(),
+                    room.keeper().nowMs());
             label.write(disk, log.folder());
             if (completeOffset > label.recoveryPoint()) {
                 unforced.put(new Shelf.Key(label.origin(), index, true), completeOffset);
@@ -181,8 +185,8 @@ final class Intake {
 
     /** Looks for binned segments in the present folder of a partition, and forgets those of an earlier one. */
     void noteSegments(TopicPartition partition) {
-        Optional.ofNullable(withSegments.remove(partition))
-                .flatMap(origin -> shelf.find(new Shelf.Key(origin, partition.partition(), false)))
+        Optional<Origin> former = Optional.ofNullable(withSegments.remove(partition));
+        former.flatMap(origin -> shelf.find(new Shelf.Key(origin, partition.partition(), false)))
                 .ifPresent(shelf::forget);
         Optional<Path> folder =
                 room.dirs().dirOf(partition).map(dir -> dir.path().resolve(PartitionFolder.nameOf(partition)));
@@ -191,6 +195,10 @@ final class Intake {
             if (topicId.isPresent()) {
                 var origin = new Origin(Kind.OLD_RECORDS, partition.topic(), topicId.get());
                 withSegments.put(partition, origin);
+                if (former.isEmpty()) {
+                    // A kill may have ended a purge before its deletions were on disk.
+                    disk.forceDirectory(folder.get());
+                }
                 shelf.refresh(origin, partition.partition(), folder.get());
             }
         } catch (IOException unreadable) {

@@ -79,10 +79,8 @@ record KeptLog(Disk disk, Path folder, Label label) {
         Fsync.ifPresent(disk, Label.pathIn(folder));
         Fsync.ifPresent(disk, folder.resolve(PartitionMetadataFile.NAME));
         boolean isComplete = completeOffset > label.recoveryPoint() && hasLastEpochOnDisk();
-        if (isComplete) {
-            for (JournalMark mark : JournalMark.in(folder, disk.list(folder))) {
-                mark.remove(disk);
-            }
+        for (JournalMark mark : JournalMark.in(folder, disk.list(folder))) {
+            mark.remove(disk);
         }
         disk.forceDirectory(folder);
         if (isComplete) {

@@ -35,6 +35,11 @@ record KeptSegments(Disk disk, Path folder, List<BinnedSegment> all) {
                         .toList());
     }
 
+    /** The log has given up all records before this offset. */
+    long endOffset() {
+        return all.stream().mapToLong(BinnedSegment::endOffset).max().orElse(0);
+    }
+
     /** Empty if there are no files. */
     Optional<Holding> holding(Origin origin, int partition) throws IOException {
         long bytes = 0;

@@ -15,6 +15,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -36,6 +37,9 @@ final class Shelf {
     private static final long ROUND_MS = 1_000;
     private static final int EXPIRIES_OF_ROUND = 100;
 
+    /** An undelete tries to create its topic for five minutes. */
+    private static final long HOLD_MS = 6 * 60_000;
+
     /** Beyond this number, the oldest go. A client could otherwise fill the heap by deleting topics. */
     static final int ITEMS_MAX = 30_000;
 
@@ -49,6 +53,7 @@ final class Shelf {
             Comparator.comparingLong((Item item) -> item.holding().deletedMs()).thenComparing(Item::folder));
     private final Map<Path, Long> bytesByLogDir = new ConcurrentHashMap<>();
     private final AtomicBoolean isRoomWanted = new AtomicBoolean();
+    private final Map<Origin, Long> heldUntilMs = new HashMap<>();
     private boolean isRoundDue;
 
     /** @param deletion that of a {@link KeptLog}; empty for the {@link KeptSegments} in an open log's folder */
@@ -103,6 +108,25 @@ final class Shelf {
             byAge.remove(item);
             bytesByLogDir.merge(item.logDir(), -item.holding().bytes(), Long::sum);
         }
+    }
+
+    /**
+     * Keeps the items of an origin beyond their time and their room, until an undelete has taken them. Without its copy, a
+     * leader would start with an empty log, and its followers would cut their own copies.
+     */
+    void hold(Origin origin) {
+        long nowMs = room.keeper().nowMs();
+        heldUntilMs.values().removeIf(untilMs -> untilMs <= nowMs);
+        heldUntilMs.put(origin, nowMs + HOLD_MS);
+    }
+
+    void release(Origin origin) {
+        heldUntilMs.remove(origin);
+    }
+
+    private boolean mayGo(Item item) {
+        return heldUntilMs.getOrDefault(item.holding().origin(), Long.MIN_VALUE)
+                <= room.keeper().nowMs();
     }
 
     /** Looks at the folder of an open log again. */
@@ -183,7 +207,7 @@ final class Shelf {
             return bytes == 0 || bytes <= spare.bytesMax(disk.space(dir.path()))
                     ? Optional.empty()
                     : byAge.stream()
-                            .filter(item -> item.logDir().equals(dir.path()))
+                            .filter(item -> item.logDir().equals(dir.path()) && mayGo(item))
                             .findFirst();
         } catch (IOException unknown) {
             return Optional.empty();
@@ -211,8 +235,9 @@ final class Shelf {
     }
 
     private boolean isOldestDue(long keptFromMs) {
-        return byAge.size() > ITEMS_MAX
-                || (!byAge.isEmpty() && byAge.getFirst().holding().deletedMs() <= keptFromMs);
+        return !byAge.isEmpty()
+                && mayGo(byAge.getFirst())
+                && (byAge.size() > ITEMS_MAX || byAge.getFirst().holding().deletedMs() <= keptFromMs);
     }
 
     private void expire(Item item, long upToMs) throws IOException {

@@ -141,10 +141,22 @@ public record Bins(
         return gaps;
     }
 
-    /** Deletes an entry for good on all brokers that have answered. */
-    public void purge(Origin origin) throws IOException {
+    /** Deletes entries for good on all brokers that have answered. */
+    public void purge(List<Origin> origins) throws IOException {
+        for (Origin origin : origins) {
+            for (BinField field : fields()) {
+                field.purge(origin);
+            }
+        }
+        if (!origins.isEmpty()) {
+            erase(origins.stream().map(Origin::topic).distinct().toList(), List.of());
+        }
+    }
+
+    /** Does {@link BinField#erase} on all brokers that have answered. */
+    void erase(Collection<String> topics, Collection<Uuid> deleted) throws IOException {
         for (BinField field : fields()) {
-            field.purge(origin);
+            field.erase(topics, deleted);
         }
     }
 

@@ -3,11 +3,14 @@ package io.ottla.broker.bin.undelete;
 import io.ottla.broker.bin.field.Exemptions;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +34,12 @@ public record Bypass(BrokerCalls brokers) {
     /** Needs {@code DescribeConfigs} on the topics. */
     public static boolean isOffAt(BrokerCalls broker, List<String> names) throws IOException {
         return withBin(broker, names).isEmpty();
+    }
+
+    /** Waits until the running brokers with a bin have no file with records of these deleted topics. */
+    public void erase(Collection<String> names, Collection<Uuid> topicIds, Patience patience)
+            throws IOException, InterruptedException {
+        patience.insist(() -> Bins.outline(brokers).erase(names, topicIds));
     }
 
     /** Undoes {@link #turnOffFor} for topics whose deletion has failed. */

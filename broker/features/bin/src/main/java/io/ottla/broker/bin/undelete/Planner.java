@@ -112,7 +112,7 @@ record Planner(Bins bins, Wish wish) {
                                     Stream.of("the bin has nothing of a topic " + wish.topic()
                                             + wish.topicId()
                                                     .map(id -> " with the id " + id)
-                                                    .orElse("") + " that you may read"),
+                                                    .orElse("") + " that you may read; see 'ottla bin list'"),
                                     bins.gaps().stream())
                             .toList()));
         }
@@ -180,12 +180,16 @@ record Planner(Bins bins, Wish wish) {
     private List<String> notesOf(Origin origin, String name) throws IOException {
         List<String> notes = new ArrayList<>(bins.gaps());
         if (origin.kind() == Kind.OLD_RECORDS) {
-            notes.add("the topic " + origin.topic() + " stays as it is, with its retention");
+            notes.add(
+                    "the topic " + origin.topic()
+                            + " stays as it is. If its retention was the mistake, correct that now, since it still deletes new records");
             if (!wish.settings().containsKey("retention.ms")) {
                 notes.add(name + " keeps its records until you delete it, or give it a retention");
             }
         } else if (!name.equals(origin.topic()) && wish.newName().isEmpty()) {
-            notes.add("another topic has the name " + origin.topic() + ". A client may have created it by using it");
+            notes.add("another topic has the name " + origin.topic()
+                    + ". A client may have created it by using it. For that name, first stop the clients and delete the new topic, and then undelete with the id "
+                    + origin.topicId());
         }
         if (!bins.without().isEmpty()) {
             notes.add("the groups whose coordinator is on a broker without a bin get no offsets back");

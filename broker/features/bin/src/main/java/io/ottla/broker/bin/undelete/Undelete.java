@@ -2,6 +2,7 @@ package io.ottla.broker.bin.undelete;
 
 import io.ottla.broker.api.topic.RestoreField;
 import io.ottla.broker.bin.field.BinField;
+import io.ottla.broker.bin.field.Copy;
 import io.ottla.broker.bin.field.Offsets;
 import io.ottla.broker.bin.field.Origin;
 import io.ottla.broker.peer.client.BrokerCalls;
@@ -72,6 +73,7 @@ public record Undelete(BrokerCalls brokers, ClientClock clock, RandomGenerator r
             Uuid topicId = Ids.random(random);
             insist(() -> new GroupReturn(Bins.of(brokers))
                     .store(plan.offsets(), plan.name(), topicId, each(planned, Offsets::end)));
+            insist(() -> holdCopies(plan));
             ask(() -> create(plan, topicId, false));
         }
         try {
@@ -79,6 +81,26 @@ public record Undelete(BrokerCalls brokers, ClientClock clock, RandomGenerator r
         } catch (IOException unfinished) {
             throw new LastingException("the topic " + plan.name() + " is not open to producers yet: "
                     + unfinished.getMessage() + ". Repeat the undelete to finish it");
+        }
+    }
+
+    /** Checks that the planned leaders still have their copies, and makes them keep these. */
+    private void holdCopies(Plan plan) throws IOException {
+        Map<Integer, List<Choice>> byLeader = plan.choices().stream()
+                .filter(choice -> choice.offsets().count() > 0)
+                .collect(Collectors.groupingBy(
+                        choice -> choice.replicas().getFirst(), TreeMap::new, Collectors.toList()));
+        for (var led : byLeader.entrySet()) {
+            Map<Integer, Offsets> held = new BinField(brokers, led.getKey())
+                    .hold(plan.origin()).copies().stream()
+                            .collect(Collectors.toMap(copy -> copy.partition().index(), Copy::offsets));
+            for (Choice choice : led.getValue()) {
+                if (held.getOrDefault(choice.partition(), Offsets.NONE).end()
+                        < choice.offsets().end()) {
+                    throw new LastingException("broker " + led.getKey() + " has just given up its copy of partition "
+                            + choice.partition() + ". Nothing was changed; repeat the undelete");
+                }
+            }
         }
     }
 

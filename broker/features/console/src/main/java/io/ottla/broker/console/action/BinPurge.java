@@ -46,7 +46,7 @@ record BinPurge(ClusterClient client, String name) implements Action {
                 entries.add(unchanged(shown, named));
             }
             for (Entry entry : entries) {
-                bins.purge(entry.origin());
+                bins.purge(List.of(entry.origin()));
             }
             return toJson(bins, entries);
         });

@@ -14,6 +14,7 @@ import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.controller.access.Operation;
 import io.ottla.storage.TopicPartition;
+import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
 import java.util.List;
@@ -71,7 +72,23 @@ record TopicDeletion(ClusterClient client, String name) implements Action {
             new Bypass(client).turnOnFor(turnedOff);
             throw failure;
         }
-        return skipsBin(plan) ? loss.toJson().put(SKIP_BIN, true) : loss.toJson();
+        if (!skipsBin(plan)) {
+            return loss.toJson();
+        }
+        erase(topic.topicId());
+        return loss.toJson().put(SKIP_BIN, true);
+    }
+
+    private void erase(Uuid topicId) throws Refusal {
+        String unfinished = "the topic is deleted, but its records may still be on a disk: ";
+        try {
+            new Bypass(client).erase(List.of(name), List.of(topicId), new Patience(ClientClock.REAL, TIMEOUT_MS));
+        } catch (IOException behind) {
+            throw Refusal.unavailable(unfinished + behind.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Refusal.unavailable(unfinished + "the broker stops");
+        }
     }
 
     private static boolean skipsBin(Fields fields) throws Refusal {
