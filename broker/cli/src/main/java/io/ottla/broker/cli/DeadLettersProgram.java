@@ -244,6 +244,14 @@ final class DeadLettersProgram extends ShortForm {
                 : " Skipped " + Words.some(report.replayedBefore(), "letter") + " that a replay has sent before.";
         output.text(List.of((parsed.has(DRY_RUN) ? "Would replay " : "Replayed ")
                 + Words.some(report.sentCount(), "letter") + "." + before));
+        if (report.sentCount() == 0
+                && report.replayedBefore() == 0
+                && report.left().isEmpty()
+                && failures.isEmpty()
+                && report.problems().isEmpty()) {
+            output.text(
+                    List.of("No waiting letter matches. 'ottla dead-letters list' shows their errors and sources."));
+        }
         List<String> problems = Stream.of(
                         report.left().stream().map(DeadLettersProgram::lineOf).toList(), report.problems(), failures)
                 .flatMap(List::stream)

@@ -58,12 +58,12 @@ class DeadLettersProgramTest {
                 .containsPattern("30 +orders +orders")
                 .contains("Would replay 30");
         assertThat(site.admin.listTopics().names().get()).doesNotContain("ottla-replay.orders-dlq");
-        assertThat(run(0, "replay orders-dlq --error Timeout")).contains("Replayed 10 letters");
+        assertThat(run(0, "replay orders-dlq --error timeOUT")).contains("Replayed 10 letters");
         assertThat(run(0, "list orders-dlq"))
                 .containsPattern("20 +0 +orders +sink .* Invalid: at")
                 .containsPattern("0 +10 +orders .* Timeout");
         assertThat(run(0, "replay orders-dlq --where value.n<6")).contains("Replayed 4 letters. Skipped 2");
-        assertThat(run(0, "replay orders-dlq --group other")).contains("Replayed 0");
+        assertThat(run(0, "replay orders-dlq --group other")).contains("Replayed 0", "No waiting letter matches");
         assertThat(run(0, "replay orders-dlq --until 1h")).contains("Replayed 0");
         assertThat(run(0, "replay orders-dlq --count 5 --since 1h")).contains("Replayed 5");
         assertThat(run(0, "replay orders-dlq --json")).contains("\"count\":11", "\"replayedBefore\":19");

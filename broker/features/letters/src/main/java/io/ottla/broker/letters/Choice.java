@@ -6,6 +6,7 @@ import io.ottla.broker.text.condition.Search;
 import io.ottla.broker.text.condition.Where;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * The conditions that a letter must meet. For use by one thread.
  *
- * @param error a part of "ERROR: MESSAGE"
+ * @param error a part of "ERROR: MESSAGE", in any case
  * @param group the group or connector; empty text for any
  * @param sources empty for any
  * @param untilMs the first timestamp that is too late
@@ -33,7 +34,9 @@ public record Choice(
     }
 
     private boolean hasError(DeadLetter.Failure failure) {
-        return (failure.error() + ": " + failure.message()).contains(error);
+        return (failure.error() + ": " + failure.message())
+                .toLowerCase(Locale.ROOT)
+                .contains(error.toLowerCase(Locale.ROOT));
     }
 
     /** Tells why the condition on fields may have missed letters. */

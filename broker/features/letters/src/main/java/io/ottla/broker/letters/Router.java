@@ -78,7 +78,7 @@ final class Router implements AutoCloseable {
     private void requireConfirmed(String source) throws ObstacleException {
         if (source.isEmpty()) {
             throw new ObstacleException(
-                    "the headers name no source, so the letter needs a target topic and a copy of its record");
+                    "the headers lack the source's topic, partition or offset. If this is a dead-letter topic, choose a target");
         }
         if (!routing.isConfirmed().test(source) && !routing.target().equals(Optional.of(source))) {
             throw new ObstacleException("the headers name the source " + source + ", which you have not confirmed");
