@@ -172,8 +172,8 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
 
     private void fetchUnlessThrottled(ShareSession session, List<ShareTarget> targets) {
         TopicUses uses = call.shares().partitions().uses();
-        targets.forEach(
-                target -> uses.read(target.name().topic(), call.context().receivedAtMs()));
+        long nowMs = call.shares().partitions().clock().nowMs(call.context().receivedAtMs());
+        targets.forEach(target -> uses.read(target.name().topic(), nowMs));
         ShareTerms terms = new ShareTerms(
                 new Demand(request.maxRecords(), request.batchSize(), request.shareAcquireMode() == RECORD_LIMIT_MODE),
                 Math.min(request.minBytes(), maxBytes),

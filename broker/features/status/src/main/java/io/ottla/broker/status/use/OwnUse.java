@@ -2,10 +2,12 @@ package io.ottla.broker.status.use;
 
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.shard.ShardClock;
 import io.ottla.controller.decide.TopicNames;
 import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.io.Uuid;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -17,11 +19,17 @@ public final class OwnUse {
     private final LongSupplier clockMs;
     private final UseBook book;
 
-    public OwnUse(PartitionService service, UseFile file, LongSupplier clockMs) {
+    /** @param lastRun the incarnation id with which this broker was registered before its start */
+    public OwnUse(PartitionService service, UseFile file, Uuid lastRun, LongSupplier clockMs) {
         this.service = service;
         this.file = file;
         this.clockMs = clockMs;
-        this.book = new UseBook(file.read(), clockMs.getAsLong());
+        this.book = new UseBook(file.read().after(lastRun), nowMs());
+    }
+
+    /** The time by which the shards note uses. It differs from the machine's clock while that is wrong. */
+    private long nowMs() {
+        return service.partitions().clock().nowMs(clockMs.getAsLong());
     }
 
     public void update() {
@@ -36,16 +44,23 @@ public final class OwnUse {
                 view.image().topics().all(),
                 watched::contains,
                 service.partitions().uses(),
-                clockMs.getAsLong());
+                nowMs());
     }
 
     public void save() {
         update();
-        book.takeUnsaved(clockMs.getAsLong()).ifPresent(file::write);
+        book.takeUnsaved(service.views().current().incarnationId(), nowMs()).ifPresent(file::write);
     }
 
     public List<RawTaggedField> answer(Set<Uuid> topics) {
         update();
-        return new UseField(service.views().current().nodeId(), book.of(topics)).toFields(clockMs.getAsLong());
+        long ownMs = clockMs.getAsLong();
+        ShardClock clock = service.partitions().clock();
+        Map<Uuid, Use> uses = book.of(topics);
+        if (clock.expiryMs(ownMs) < clock.nowMs(ownMs)) {
+            // As for retention, a clock that is in doubt makes nothing old.
+            uses.replaceAll((_, use) -> use.knownSince(Use.NONE));
+        }
+        return new UseField(service.views().current().nodeId(), uses).toFields(clock.nowMs(ownMs));
     }
 }

@@ -28,14 +28,29 @@ public final class UseBook {
     /** @param brokers a checksum of the ids of the brokers with a replica, or {@link #UNWATCHED} */
     record Entry(Use use, long brokers) {}
 
-    /** @param entries as they were at {@code timeMs} */
-    record Saved(long timeMs, Map<Uuid, Entry> entries) {
-        static final Saved NOTHING = new Saved(0, Map.of());
+    /**
+     * @param run the incarnation id of the broker that has saved the entries
+     * @param entries as they were at {@code timeMs}
+     */
+    record Saved(long timeMs, Uuid run, Map<Uuid, Entry> entries) {
+        static final Saved NOTHING = new Saved(0, Uuid.ZERO, Map.of());
+
+        /** Ends the watch if another run came after the save, such as one of Kafka, since its uses are missing. */
+        Saved after(Uuid lastRun) {
+            if (run.equals(lastRun)) {
+                return this;
+            }
+            Map<Uuid, Entry> unwatched = new LinkedHashMap<>(entries);
+            unwatched.replaceAll((_, entry) -> new Entry(entry.use().knownSince(Use.NONE), UNWATCHED));
+            return new Saved(timeMs, run, unwatched);
+        }
     }
 
     /** A topic that was in use at the last save may have been used a little longer. Any other use was saved at once. */
     UseBook(Saved saved, long nowMs) {
         long doubtEndMs = Math.min(nowMs, saved.timeMs() + 2 * SAVE_INTERVAL_MS);
+        // The file must name this run, even if the run adds no note.
+        hasChanged = !saved.entries().isEmpty();
         entries = new LinkedHashMap<>(saved.entries());
         entries.replaceAll((_, entry) -> {
             Use use = entry.use();
@@ -94,8 +109,8 @@ public final class UseBook {
     }
 
     /** Returns empty if nothing has changed since the last call. */
-    Optional<Saved> takeUnsaved(long nowMs) {
-        Optional<Saved> unsaved = hasChanged ? Optional.of(new Saved(nowMs, entries)) : Optional.empty();
+    Optional<Saved> takeUnsaved(Uuid run, long nowMs) {
+        Optional<Saved> unsaved = hasChanged ? Optional.of(new Saved(nowMs, run, entries)) : Optional.empty();
         hasChanged = false;
         return unsaved;
     }

@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *   time of the save     int64
+ *   the broker's run     incarnation id: uuid
  *   for each topic       id: uuid; last write, last read, known since, checksum of the brokers: int64
  *   CRC-32C of the rest  int32
  * </pre>
@@ -32,7 +33,7 @@ public record UseFile(Disk disk, Path logDir) {
 
     private static final Logger LOG = LoggerFactory.getLogger(UseFile.class);
     private static final int ENTRY_BYTES = 6 * Long.BYTES;
-    private static final int FIXED_BYTES = Long.BYTES + Integer.BYTES;
+    private static final int FIXED_BYTES = 3 * Long.BYTES + Integer.BYTES;
 
     Saved read() {
         try {
@@ -51,11 +52,12 @@ public record UseFile(Disk disk, Path logDir) {
         }
         WireReader in = new WireReader(bytes.slice(0, end));
         long timeMs = in.readInt64();
+        Uuid run = in.readUuid();
         Map<Uuid, Entry> entries = new LinkedHashMap<>();
         while (in.remaining() > 0) {
             entries.put(in.readUuid(), new Entry(UseField.readUse(in), in.readInt64()));
         }
-        return new Saved(timeMs, entries);
+        return new Saved(timeMs, run, entries);
     }
 
     /** Deletes the file if it cannot be replaced, since it would make a topic look unused. */
@@ -63,6 +65,7 @@ public record UseFile(Disk disk, Path logDir) {
         byte[] bytes = new byte[FIXED_BYTES + ENTRY_BYTES * saved.entries().size()];
         WireWriter out = new WireWriter(ByteBuffer.wrap(bytes));
         out.writeInt64(saved.timeMs());
+        out.writeUuid(saved.run());
         saved.entries().forEach((id, entry) -> {
             out.writeUuid(id);
             UseField.write(out, entry.use());

@@ -13,6 +13,8 @@ import io.ottla.broker.shard.Lazy;
 import io.ottla.broker.status.use.OwnUse;
 import io.ottla.broker.status.use.UseBook;
 import io.ottla.broker.status.use.UseFile;
+import io.ottla.controller.image.BrokerRegistration;
+import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.api.PrivateTags;
 import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.io.Uuid;
@@ -41,6 +43,9 @@ final class UsePart implements BrokerPart, OwnQuestion {
 
     private Path logDir;
 
+    /** The incarnation id with which this broker was registered before its start. */
+    private volatile Uuid lastRun = Uuid.ZERO;
+
     UsePart(Node node) {
         this.node = node;
     }
@@ -62,15 +67,27 @@ final class UsePart implements BrokerPart, OwnQuestion {
     @Override
     public void follow(ControllerAccess cluster) {
         cluster.controller().addListener((before, after, _) -> {
+            noteLastRun(before);
+            noteLastRun(after);
             if (after.topics().byName().size() > before.topics().byName().size()) {
                 soon(isUpdateDue, OwnUse::update);
             }
         });
     }
 
+    private void noteLastRun(ClusterImage image) {
+        BrokerRegistration own = image.nodes().broker(node.id());
+        if (own != null
+                && !own.incarnationId()
+                        .equals(broker.partitions().views().current().incarnationId())) {
+            lastRun = own.incarnationId();
+        }
+    }
+
     @Override
     public void begin() {
-        use = new Lazy<>(() -> new OwnUse(broker.partitions(), new UseFile(node.disk(), logDir), node.clockMs()));
+        use = new Lazy<>(
+                () -> new OwnUse(broker.partitions(), new UseFile(node.disk(), logDir), lastRun, node.clockMs()));
         if (!broker.partitions().views().current().image().topics().byName().isEmpty()) {
             soon(isSaveDue, OwnUse::save);
         }

@@ -62,7 +62,7 @@ class UnusedTest {
 
     private UseFile save(int id) {
         UseFile file = new UseFile(new FileDisk(), folder);
-        file.write(books.get(id).takeUnsaved(nowMs).orElseThrow());
+        file.write(books.get(id).takeUnsaved(Uuid.ZERO, nowMs).orElseThrow());
         return file;
     }
 
