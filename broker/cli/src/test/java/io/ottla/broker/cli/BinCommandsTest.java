@@ -184,6 +184,25 @@ class BinCommandsTest {
     }
 
     @Test
+    void aPurgeNeedsConsentEvenIfNoRecordsAreCounted() {
+        fill("hollow", 2, "");
+        ADMIN.run(0, "topics empty hollow --force");
+        delete("hollow", 1);
+
+        assertThat(ADMIN.run(1, "bin purge hollow")).contains("any records of the topic hollow");
+    }
+
+    @Test
+    void anUndeleteOfOldRecordsWarnsOfCompaction() {
+        fill("keyless", 2, "");
+        ADMIN.run(0, "topics empty keyless --force");
+        ADMIN.run(0, "topics alter keyless cleanup.policy=compact,delete --force");
+        awaitBin(list -> list.contains("keyless"));
+
+        assertThat(ADMIN.run(0, "topics undelete keyless --dry-run --force")).contains("a compaction may have removed");
+    }
+
+    @Test
     void aDeletionCanSkipTheBin() throws IOException {
         fill("erased", 3, JOURNALED);
         fill("erased", 3, JOURNALED + " --if-not-exists");

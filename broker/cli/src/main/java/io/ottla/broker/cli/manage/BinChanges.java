@@ -65,10 +65,11 @@ public record BinChanges(CommandClient client, ClientClock clock, Outcome outcom
                 outcome.problem("the bin has nothing of a topic " + name + " that you may see; see 'ottla bin list'");
             }
         }
-        entries.stream()
-                .filter(entry -> entry.records() > 0)
-                .forEach(entry -> outcome.harm("up to " + Words.some(entry.records(), "record") + " of the topic "
-                        + entry.origin().topic() + " can never be brought back"));
+        for (Entry entry : entries) {
+            // A count of 0 proves nothing, since a broker that was killed may not know its last offsets.
+            String records = entry.records() > 0 ? "up to " + Words.some(entry.records(), "record") : "any records";
+            outcome.harm(records + " of the topic " + entry.origin().topic() + " can never be brought back");
+        }
         List<Entry> purged = outcome.isSuccess() ? entries : List.of();
         if (!outcome.isDryRun()) {
             bins.purge(purged.stream().map(Entry::origin).toList());

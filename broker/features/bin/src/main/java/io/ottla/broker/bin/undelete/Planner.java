@@ -74,7 +74,7 @@ record Planner(Bins bins, Wish wish) {
                 settingsOf(entry.origin().kind(), topic),
                 choices,
                 new GroupReturn(bins).find(entry.origin()),
-                new Plan.Remarks(lossesOf(topic, choices), notesOf(entry.origin(), name)));
+                new Plan.Remarks(lossesOf(topic, choices), notesOf(entry.origin(), topic, name)));
     }
 
     /** The brokers have taken the logs from their bins by now, so only the topic's keys tell of the undelete. */
@@ -177,12 +177,15 @@ record Planner(Bins bins, Wish wish) {
         return losses;
     }
 
-    private List<String> notesOf(Origin origin, String name) throws IOException {
+    private List<String> notesOf(Origin origin, TopicFacts topic, String name) throws IOException {
         List<String> notes = new ArrayList<>(bins.gaps());
         if (origin.kind() == Kind.OLD_RECORDS) {
             notes.add(
                     "the topic " + origin.topic()
                             + " stays as it is. If its retention was the mistake, correct that now, since it still deletes new records");
+            if (topic.settings().getOrDefault("cleanup.policy", "").contains("compact")) {
+                notes.add("a compaction may have removed the newest of these records");
+            }
             if (!wish.settings().containsKey("retention.ms")) {
                 notes.add(name + " keeps its records until you delete it, or give it a retention");
             }
@@ -195,7 +198,7 @@ record Planner(Bins bins, Wish wish) {
             notes.add("the groups whose coordinator is on a broker without a bin get no offsets back");
         }
         if (!Topics.named(bins.brokers(), List.of(ShareStates.TOPIC)).topics().stream()
-                .allMatch(topic -> topic.errorCode() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code())) {
+                .allMatch(found -> found.errorCode() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code())) {
             notes.add("share groups do not get their progress back, and start anew");
         }
         return notes;
