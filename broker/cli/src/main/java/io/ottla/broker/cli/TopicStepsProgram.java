@@ -13,6 +13,7 @@ import io.ottla.broker.cli.manage.TopicEmptyings;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.Topics.NewTopic;
 import io.ottla.broker.provision.plan.BriefRetention;
+import io.ottla.broker.status.survey.GroupSurvey;
 import io.ottla.broker.text.Times;
 import io.ottla.broker.text.Words;
 import io.ottla.broker.text.option.Arguments;
@@ -22,6 +23,7 @@ import io.ottla.broker.text.terminal.Colour;
 import io.ottla.broker.text.terminal.Highlight;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.TopicNames;
+import io.ottla.controller.team.Teams;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -200,8 +202,9 @@ final class TopicStepsProgram extends ShortForm {
             var shown = parsed.value(UNUSED)
                     .map(spanMs -> unused(topics, usage, nowMs - spanMs))
                     .orElse(topics);
-            output.table(TopicTables.ofTopics(shown, usage, nowMs));
-            output.json(() -> TopicListing.list(shown, usage));
+            Teams teams = GroupSurvey.teams(client);
+            output.table(TopicTables.ofTopics(shown, usage, teams, nowMs));
+            output.json(() -> TopicListing.list(shown, usage, teams));
             return parsed.has(UNUSED) && usage.failure().isPresent() ? ExitCode.FAILED : ExitCode.OK;
         }
     }

@@ -142,6 +142,37 @@ class TeamCommandsTest {
     }
 
     @Test
+    void theListsOfTopicsAndGroupsNameTheOwners() throws Exception {
+        DECLARER.applyWith(
+                0,
+                team("sales", "topicPrefix: sale.")
+                        + topic("sale.a", "partitions: 1")
+                        + topic("free", "partitions: 1"));
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", "localhost:" + PORTS.getFirst()))) {
+            for (var read : Map.of("audit", "sale.a", "sale.job", "free", "loose", "free")
+                    .entrySet()) {
+                admin.alterConsumerGroupOffsets(
+                                read.getKey(), Map.of(new TopicPartition(read.getValue(), 0), new OffsetAndMetadata(0)))
+                        .all()
+                        .get();
+            }
+        }
+
+        assertThat(ADMIN.run(0, "topics list"))
+                .containsPattern("LAST READ +OWNER")
+                .containsPattern("(?m)^sale.a .* sales$")
+                .containsPattern("(?m)^free .* -$");
+        assertThat(ADMIN.run(0, "topics list --json")).contains("\"owner\":\"sales\"", "\"owner\":null");
+        assertThat(ADMIN.run(0, "groups list"))
+                .containsPattern("(?m)^audit .* sales$")
+                .containsPattern("(?m)^sale.job .* sales$")
+                .containsPattern("(?m)^loose .* -$");
+        assertThat(ADMIN.run(0, "groups describe audit")).contains(", owner sales");
+        assertThat(ADMIN.run(0, "groups describe audit --json")).contains("\"owner\":\"sales\"");
+        assertThat(ADMIN.run(0, "topics list --unused 30d")).doesNotContain("OWNER");
+    }
+
+    @Test
     void oneFileRaisesALimitAndUsesIt() {
         DECLARER.applyWith(0, team("shop", "topicPrefix: shop., maxPartitions: 1"));
         String topic = topic("shop.a", "partitions: 2");

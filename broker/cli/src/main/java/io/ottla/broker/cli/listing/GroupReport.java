@@ -130,7 +130,8 @@ public record GroupReport(
                 .putKnown("lag", lag())
                 .putKnown("lagMs", judgement.lagMs().orElse(-1))
                 .putTexts("atLeast", partial)
-                .put("findings", judgement.findings(), status::finding);
+                .put("findings", judgement.findings(), status::finding)
+                .put("owner", judgement.owner().orElse(null));
     }
 
     private static JsonObject json(GroupMembers.Member member) {
@@ -171,13 +172,16 @@ public record GroupReport(
                             trends.textOf(group.id()),
                             kinds.isEmpty() ? "-" : kinds.stream().map(Kind::id).collect(Collectors.joining(","))));
         }
+        table.addColumnIfAny(
+                "OWNER", groups.stream().map(report -> report.judgement.owner()).toList());
         return table;
     }
 
     public String title() {
         Groups.Listed group = found.group();
         return "Group " + group.id() + ", " + typeOf(group) + ", " + group.state() + ", "
-                + Words.some(members.size(), "member") + (lag() < 0 ? "" : ", lag " + lagText());
+                + Words.some(members.size(), "member") + (lag() < 0 ? "" : ", lag " + lagText())
+                + judgement.owner().map(owner -> ", owner " + owner).orElse("");
     }
 
     /** Also has the assigned partitions in which the group has committed nothing. */

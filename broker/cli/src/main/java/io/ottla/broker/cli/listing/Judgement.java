@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -26,9 +27,11 @@ import java.util.stream.IntStream;
  * @param isWhole false if the group is to read partitions with records in which it has committed nothing
  * @param lagMs the age of the oldest record that it has not committed
  * @param hasAllAges false if that age is unknown in some partitions, and so may be higher
+ * @param owner that of the group's team
  */
-public record Judgement(List<Finding> findings, boolean isWhole, OptionalLong lagMs, boolean hasAllAges) {
-    static final Judgement NONE = new Judgement(List.of(), true, OptionalLong.empty(), false);
+public record Judgement(
+        List<Finding> findings, boolean isWhole, OptionalLong lagMs, boolean hasAllAges, Optional<String> owner) {
+    static final Judgement NONE = new Judgement(List.of(), true, OptionalLong.empty(), false, Optional.empty());
 
     /** Each look-up may read a megabyte. */
     private static final int AGES_MAX = 200;
@@ -57,7 +60,8 @@ public record Judgement(List<Finding> findings, boolean isWhole, OptionalLong la
                             isWhole
                                     && own.stream()
                                             .allMatch(
-                                                    position -> position.lagMs().isPresent())));
+                                                    position -> position.lagMs().isPresent()),
+                            state.owners().ofGroup(group.id())));
                 })
                 .toList();
     }

@@ -7,6 +7,7 @@ import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.status.use.Use;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.controller.team.Teams;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;
@@ -33,10 +34,11 @@ public record TopicListing(BrokerCalls brokers) {
         return new JsonObject().put("topics", topics, TopicListing::head);
     }
 
-    public static JsonObject list(List<MetadataResponseTopic> topics, TopicUsage usage) {
+    public static JsonObject list(List<MetadataResponseTopic> topics, TopicUsage usage, Teams teams) {
         return new JsonObject().put("topics", topics, topic -> {
             Use use = usage.useOf(topic);
             return head(topic)
+                    .put("owner", teams.ownerOf(topic.name()).orElse(null))
                     .putKnown("sizeBytes", usage.sizeOf(topic))
                     .putKnown("lastWrite", use.writeMs())
                     .putKnown("lastRead", use.readMs())

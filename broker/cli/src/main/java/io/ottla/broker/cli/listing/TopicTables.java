@@ -4,6 +4,7 @@ import io.ottla.broker.status.use.Use;
 import io.ottla.broker.text.Words;
 import io.ottla.broker.text.terminal.Colour;
 import io.ottla.broker.text.terminal.Table;
+import io.ottla.controller.team.Teams;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
 public final class TopicTables {
     private TopicTables() {}
 
-    public static Table ofTopics(List<MetadataResponseTopic> topics, TopicUsage usage, long nowMs) {
+    public static Table ofTopics(List<MetadataResponseTopic> topics, TopicUsage usage, Teams teams, long nowMs) {
         Table table = new Table("TOPIC", "PARTITIONS", "REPLICAS", "STATE", "SIZE", "LAST WRITE", "LAST READ");
         for (MetadataResponseTopic topic : topics) {
             var partitions = topic.partitions();
@@ -37,6 +38,9 @@ public final class TopicTables {
                             last(use, use.writeMs(), nowMs),
                             last(use, use.readMs(), nowMs)));
         }
+        table.addColumnIfAny(
+                "OWNER",
+                topics.stream().map(topic -> teams.ownerOf(topic.name())).toList());
         return table;
     }
 

@@ -21,8 +21,15 @@ public record Owners(Teams teams, Map<String, Set<String>> topicsOfGroups) {
         if (group == null) {
             return only(finding.topics().stream().map(teams::ownerOf));
         }
-        Collection<String> topics =
-                finding.topics().isEmpty() ? topicsOfGroups.getOrDefault(group, Set.of()) : finding.topics();
+        return finding.topics().isEmpty() ? ofGroup(group) : ofGroup(group, finding.topics());
+    }
+
+    /** Returns the owner of the group's prefix, or else the one owner of all its topics. */
+    public Optional<String> ofGroup(String group) {
+        return ofGroup(group, topicsOfGroups.getOrDefault(group, Set.of()));
+    }
+
+    private Optional<String> ofGroup(String group, Collection<String> topics) {
         return teams.ownerOfGroup(group).or(() -> only(topics.stream().map(teams::ownerOf)));
     }
 

@@ -23,6 +23,22 @@ public final class Table {
                 colour, cells.stream().map(Object::toString).map(SafeText::line).toList()));
     }
 
+    /**
+     * Adds a last column, unless all its cells are empty. Call it after the last row is added.
+     *
+     * @param cells one for each row below the header. An empty cell is shown as "-"
+     */
+    public void addColumnIfAny(String title, List<Optional<String>> cells) {
+        if (cells.stream().allMatch(Optional::isEmpty)) {
+            return;
+        }
+        for (int index = 0; index < rows.size(); index++) {
+            List<String> wider = new ArrayList<>(rows.get(index).cells());
+            wider.add(SafeText.line(index == 0 ? title : cells.get(index - 1).orElse("-")));
+            rows.set(index, new Row(rows.get(index).colour(), wider));
+        }
+    }
+
     public Stream<String> lines(Terminal terminal) {
         int[] widths = new int[rows.getFirst().cells().size()];
         for (Row row : rows) {

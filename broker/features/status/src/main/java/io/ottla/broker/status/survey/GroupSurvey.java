@@ -56,8 +56,8 @@ public final class GroupSurvey {
                 owners(teams(brokers), groups, metadata));
     }
 
-    /** The findings matter more than their owners. */
-    static Teams teams(BrokerCalls broker) {
+    /** Returns no teams if the broker does not tell them, since findings and lists matter more than their owners. */
+    public static Teams teams(BrokerCalls broker) {
         try {
             return TeamReport.ask(broker, TeamReport.Detail.LIMITS)
                     .orElse(TeamReport.EMPTY)
