@@ -25,6 +25,7 @@ public final class CsvInput implements Drafts {
     private final boolean beginsWithKey;
     private final Doubts doubts;
     private final Consumer<String> warnings;
+    private Optional<String> keyOfAll = Optional.empty();
     private CsvRows rows;
 
     /**
@@ -44,6 +45,12 @@ public final class CsvInput implements Drafts {
         this.beginsWithKey = beginsWithKey;
         this.doubts = doubts;
         this.warnings = warnings;
+    }
+
+    /** @param key that of {@code --key}, which all records get. A user who types a title there means that column */
+    public CsvInput withKeyOfAll(Optional<String> key) {
+        keyOfAll = key;
+        return this;
     }
 
     @Override
@@ -69,6 +76,9 @@ public final class CsvInput implements Drafts {
     }
 
     private long forEachRow(Titles titles, Consumer<Draft> action) throws IOException {
+        keyOfAll.filter(titles::has)
+                .ifPresent(key -> doubts.raise("--key gives all records the one key '" + key
+                        + "'. To take each key from that column, use --key-columns"));
         CellJson cells = new CellJson(options, rows.separator().equals(Optional.of(';')));
         RowJson json = new RowJson(titles, options, schemas, beginsWithKey, cells);
         long count = 0;

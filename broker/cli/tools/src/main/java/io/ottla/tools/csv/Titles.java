@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 /** The names of the columns. A column without a title must be empty, as after a separator at the end of each row. */
 record Titles(List<String> names) {
     private static final Pattern DATA = Pattern.compile("[+-]?\\d[\\d.,:/ -]*");
+    private static final String SKIP_ADVICE = ". If there are lines above the titles, add --skip-lines N";
 
     /** @param cells those of the first row */
     static Titles in(List<String> cells, Doubts doubts) {
@@ -46,13 +47,23 @@ record Titles(List<String> names) {
                 : IntStream.range(0, names.size())
                         .filter(index -> names.get(index).equalsIgnoreCase(name))
                         .findFirst()
-                        .orElseThrow(() -> new FailedException(
-                                "there is no column '" + name + "', but " + String.join(", ", names)));
+                        .orElseThrow(() -> missing(name));
+    }
+
+    boolean has(String name) {
+        return !name.isEmpty() && names.stream().anyMatch(name::equalsIgnoreCase);
+    }
+
+    /** A heading above the titles has one cell, or leaves cells empty. */
+    private FailedException missing(String name) {
+        List<String> given = names.stream().filter(title -> !title.isEmpty()).toList();
+        return new FailedException("there is no column '" + name + "', but " + String.join(", ", given)
+                + (given.size() == 1 || given.size() < names.size() ? SKIP_ADVICE : ""));
     }
 
     /** @param isFirst true for the first row with data, which may show that the titles are none */
     void check(List<String> row, boolean isFirst) {
-        String advice = isFirst ? ". If there are lines above the titles, add --skip-lines N" : "";
+        String advice = isFirst ? SKIP_ADVICE : "";
         for (int column = 0; column < row.size(); column++) {
             if (row.get(column) != null
                     && column < names.size()

@@ -39,14 +39,19 @@ final class WantedKey {
     /** Empty for a key in hexadecimal, which is never decoded. */
     private final Optional<String> text;
 
+    /** The text as a JSON string, which is how a producer of JSON stores it. */
+    private final Optional<byte[]> quoted;
+
     private final Decoder decoder;
     private final Map<Form, Optional<Encoded>> encodings = new HashMap<>();
     private Optional<String> misfit = Optional.empty();
     private boolean hasMetBinary;
+    private boolean hasMetQuoted;
 
     private WantedKey(byte[] bytes, Optional<String> text, Decoder decoder) {
         this.bytes = bytes;
         this.text = text;
+        this.quoted = text.map(key -> CompactJson.of(key).getBytes(UTF_8));
         this.decoder = decoder;
     }
 
@@ -67,6 +72,7 @@ final class WantedKey {
         }
         Optional<Decoded> key = decoder.decoded(record, Part.KEY);
         if (key.isEmpty()) {
+            hasMetQuoted = hasMetQuoted || Arrays.equals(record.key(), quoted.orElseThrow());
             hasMetBinary = hasMetBinary || isBinary(record.key()) || decoder.hasFailedAt(record, Part.KEY);
             return false;
         }
@@ -87,6 +93,10 @@ final class WantedKey {
 
     /** After a search without a match, tells why a record may have the key all the same. */
     Optional<String> doubt() {
+        if (hasMetQuoted) {
+            return Optional.of(
+                    "a key has this text in quotes, as a JSON string. Add the quotes, as in --key '\"abc\"'");
+        }
         return misfit.filter(_ -> encodings.values().stream().allMatch(Optional::isEmpty))
                 .map(problem -> "it does not fit the schema of the keys: " + problem)
                 .or(() -> hasMetBinary

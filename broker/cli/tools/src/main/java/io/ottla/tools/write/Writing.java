@@ -109,7 +109,8 @@ final class Writing {
     }
 
     private Drafts csvOf(InputStream in, Consumer<String> notes) {
-        return new CsvInput(in, options, payloads::fieldsOf, options.has(WriteOptions.KEYS), doubts, notes);
+        return new CsvInput(in, options, payloads::fieldsOf, options.has(WriteOptions.KEYS), doubts, notes)
+                .withKeyOfAll(options.value(WriteOptions.KEY));
     }
 
     Drafts drafts(InputStream in) {

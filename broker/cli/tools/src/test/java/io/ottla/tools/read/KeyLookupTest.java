@@ -171,6 +171,16 @@ class KeyLookupTest {
     }
 
     @Test
+    void aMissBesideTheSameKeyInQuotesFails() {
+        add(0, "\"a\"");
+
+        assertThat(read("--key", "a").hasFailed()).isTrue();
+        assertThat(String.join("\n", read("--key", "a").warnings())).contains("Add the quotes");
+        assertThat(read("--key", "b").hasFailed()).isFalse();
+        assertThat(values("--key", "\"a\"")).containsExactly("1");
+    }
+
+    @Test
     void aKeyIsEncodedByEachVersionOfItsSchema() {
         TestRegistry schemas = new TestRegistry();
         schemas.register("t-key", "id");

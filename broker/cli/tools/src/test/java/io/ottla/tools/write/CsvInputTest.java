@@ -56,6 +56,8 @@ class CsvInputTest {
             a,b/1,2/,3/              # --csv --key-columns a        # 1={'a':'1','b':'2'} {'a':null,'b':'3'}
             a,b/1,2/                 # --csv --key-columns b,a      # {'b':'2','a':'1'}={'a':'1','b':'2'}
             A,B/1,2/                 # --csv --key-columns a --json-columns b # 1={'A':'1','B':2}
+            a,b/1,2/                 # --csv --key c                # c={'a':'1','b':'2'}
+            a,b/1,2/                 # --csv --key a --force        # a={'a':'1','b':'2'}
             key,b/1,2/               # --csv --keys                 # 1={'b':'2'}
             a;b/1.234,50;TRUE/+07;[1 ]/ # --csv --json-columns a,b  # {'a':1234.50,'b':true} {'a':7,'b':[1]}
             a;b/1.234;-,5/           # --csv --json-columns a,b --decimal-mark , # {'a':1234,'b':-0.5}
@@ -79,6 +81,9 @@ class CsvInputTest {
             17,b/               # ``               # the title '17' looks like data
             a,b/1,2/a,b/        # ``               # line 3: the row repeats the titles
             a,b/                # --key-columns c  # there is no column 'c', but a, b
+            Report,,/a,b,c/     # --key-columns a  # no column 'a', but Report. If there are lines above the titles
+            Report/a,b/         # --json-columns a # --skip-lines
+            Id,b/1,2/           # --key id         # use --key-columns
             a;b/1.234;2/        # --json-columns a # '1.234' in the column 'a' has two meanings
             a,b/x,2/            # --json-columns a # 'x' in the column 'a' is no number
             """)
