@@ -223,7 +223,7 @@ public final class WriteCommand {
             return count;
         } catch (TimeoutException | ExecutionException notCreated) {
             throw new FailedException("there is no topic '" + topic + "', and the broker has not created it;"
-                    + " create it by 'ottla topics create " + topic + "'");
+                    + " create it by 'ottla topics create " + topic + "', which also tells if a limit forbids it");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new FailedException("interrupted");
