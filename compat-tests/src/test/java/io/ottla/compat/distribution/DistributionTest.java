@@ -26,6 +26,7 @@ class DistributionTest {
             "ottla-(wire|storage|schemas|controller|plugin-bridge|broker|program)",
             "ottla-broker-(text|metrics|shard|refusal|net|security|peer|data|control|coordinator|api|config|part)",
             "ottla-broker-(plugins|schemas|tier|status|mirror|provision|monitoring|console|node|embed)",
+            "ottla-broker-(bin|letters|rest)",
             "netty-(handler|transport|transport-native-unix-common|buffer|common|codec-base|codec-http|resolver)",
             "netty-tcnative-classes",
             "jctools-core",
@@ -64,6 +65,7 @@ class DistributionTest {
             "log4j-(api|to-slf4j)",
             "slf4j-(api|simple)",
             "picocli",
+            "fastcsv",
             "ottla-(tools|broker-text)");
 
     /** The jars in the folder {@code s3}: the AWS SDK and its client for HTTP. */

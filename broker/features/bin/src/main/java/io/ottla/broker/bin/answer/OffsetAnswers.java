@@ -3,7 +3,8 @@ package io.ottla.broker.bin.answer;
 import io.ottla.broker.bin.field.Coordination;
 import io.ottla.broker.bin.field.Kind;
 import io.ottla.broker.bin.field.Origin;
-import io.ottla.broker.coordinator.group.offset.FormerOffset;
+import io.ottla.broker.coordinator.group.offset.OffsetNotes;
+import io.ottla.broker.coordinator.group.part.FormerOffset;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.runtime.CoordinatorReply;
@@ -61,7 +62,7 @@ public record OffsetAnswers(Coordinators<GroupCommand, GroupEvent, ApiMessage> g
         }
         groups.readLog(
                 coordinator,
-                event -> FormerOffset.notedBy(event, origin.topicId()).ifPresent(offset -> add(offset, found)),
+                event -> OffsetNotes.offsetIn(event, origin.topicId()).ifPresent(offset -> add(offset, found)),
                 isWhole -> {
                     if (isWhole) {
                         result.complete(found);

@@ -2,7 +2,7 @@ package io.ottla.broker.bin.field;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.ottla.broker.coordinator.group.offset.FormerOffset;
+import io.ottla.broker.coordinator.group.part.FormerOffset;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Nodes;

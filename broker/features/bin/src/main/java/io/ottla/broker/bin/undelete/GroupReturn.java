@@ -3,7 +3,7 @@ package io.ottla.broker.bin.undelete;
 import io.ottla.broker.bin.field.BinField;
 import io.ottla.broker.bin.field.Coordination;
 import io.ottla.broker.bin.field.Origin;
-import io.ottla.broker.coordinator.group.offset.FormerOffset;
+import io.ottla.broker.coordinator.group.part.FormerOffset;
 import io.ottla.broker.peer.client.Parts;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;

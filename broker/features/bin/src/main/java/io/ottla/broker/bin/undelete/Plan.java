@@ -1,7 +1,7 @@
 package io.ottla.broker.bin.undelete;
 
 import io.ottla.broker.bin.field.Origin;
-import io.ottla.broker.coordinator.group.offset.FormerOffset;
+import io.ottla.broker.coordinator.group.part.FormerOffset;
 import io.ottla.broker.text.Words;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.controller.configdef.TopicMirror;

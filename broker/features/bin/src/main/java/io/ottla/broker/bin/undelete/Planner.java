@@ -186,7 +186,7 @@ record Planner(Bins bins, Wish wish) {
             if (topic.settings().getOrDefault("cleanup.policy", "").contains("compact")) {
                 notes.add("a compaction may have removed the newest of these records");
             }
-            if (!wish.settings().containsKey("retention.ms")) {
+            if (!wish.settings().containsKey("retention.ms") && !wish.settings().containsKey("retention.bytes")) {
                 notes.add(name + " keeps its records until you delete it, or give it a retention");
             }
         } else if (!name.equals(origin.topic()) && wish.newName().isEmpty()) {

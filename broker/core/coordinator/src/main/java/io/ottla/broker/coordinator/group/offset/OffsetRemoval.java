@@ -75,7 +75,7 @@ public final class OffsetRemoval {
             boolean goes = isOfNoUse && !offsets.isPending(groupId, topic, partition);
             if (goes) {
                 if (isOfDeletedTopic && notesFormerOffsets) {
-                    events.add(FormerOffset.of(groupId, partition, offset).note(offset.topicId()));
+                    events.add(OffsetNotes.of(groupId, partition, offset, offset.topicId()));
                 }
                 events.add(CommittedOffset.removed(groupId, topic, partition));
                 lastUseMs[0] = Math.max(lastUseMs[0], offset.commitTimestampMs());
@@ -147,7 +147,7 @@ public final class OffsetRemoval {
         List<GroupEvent> events = new ArrayList<>();
         for (TopicPartition gone : notesFormerOffsets ? removed : Set.<TopicPartition>of()) {
             CommittedOffset offset = offsets.get(groupId, gone.topic(), gone.partition());
-            events.add(FormerOffset.of(groupId, gone.partition(), offset).note(topics.get(gone.topic())));
+            events.add(OffsetNotes.of(groupId, gone.partition(), offset, topics.get(gone.topic())));
         }
         offsets.forEachPending(groupId, sort);
         removed.removeAll(kept);

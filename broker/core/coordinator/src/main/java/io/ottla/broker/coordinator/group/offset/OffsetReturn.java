@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.group.offset;
 
+import io.ottla.broker.coordinator.group.part.FormerOffset;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.group.part.TopicsView;
@@ -63,8 +64,7 @@ public record OffsetReturn(OffsetBook offsets, TopicsView topics) {
             }
             if (present != null && !present.topicId().isZero()) {
                 // The undelete may fail after this step, and be repeated.
-                events.add(FormerOffset.of(former.groupId(), former.partition(), present)
-                        .note(present.topicId()));
+                events.add(OffsetNotes.of(former.groupId(), former.partition(), present, present.topicId()));
             }
             var offset = new CommittedOffset(
                     former.offset(),

@@ -1,6 +1,5 @@
 package io.ottla.broker.coordinator.group.part;
 
-import io.ottla.broker.coordinator.group.offset.FormerOffset;
 import io.ottla.broker.security.audit.GroupLines;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;

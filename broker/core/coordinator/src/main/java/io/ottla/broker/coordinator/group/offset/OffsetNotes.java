@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.group.offset;
 
+import io.ottla.broker.coordinator.group.part.FormerOffset;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.runtime.CoordinatorRecord;
 import io.ottla.wire.io.Uuid;
@@ -9,31 +10,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An offset that a group has committed in a topic, for an undelete of that topic.
- *
- * <p>Before a coordinator removes the offsets of a deleted topic, it writes a note of each. The note is a tombstone whose
+ * Before a coordinator removes the offsets of a deleted topic, it writes a note of each. The note is a tombstone whose
  * key has the offset in place of a topic's name, such as {@code bin:TOPIC_ID:4711:METADATA}. So it is replicated like the
  * offset, and takes no memory. Kafka and monitoring tools ignore it, and compaction deletes it after {@code
  * delete.retention.ms}.
  */
-public record FormerOffset(String groupId, int partition, long offset, String metadata) {
+public final class OffsetNotes {
     private static final String PREFIX = "bin:";
     private static final Pattern NOTE = Pattern.compile(PREFIX + "([\\w-]{22}):(\\d{1,18}):(.*)", Pattern.DOTALL);
 
     /** A name in a key has up to 32,767 bytes, and a character up to three. */
     private static final int METADATA_CHARS_MAX = 10_000;
 
-    static FormerOffset of(String groupId, int partition, CommittedOffset committed) {
-        return new FormerOffset(groupId, partition, committed.offset(), committed.metadata());
-    }
+    private OffsetNotes() {}
 
-    GroupEvent note(Uuid topicId) {
-        String kept = metadata.length() > METADATA_CHARS_MAX ? "" : metadata;
-        return CommittedOffset.removed(groupId, PREFIX + topicId + ":" + offset + ":" + kept, partition);
+    static GroupEvent of(String groupId, int partition, CommittedOffset committed, Uuid topicId) {
+        String kept = committed.metadata().length() > METADATA_CHARS_MAX ? "" : committed.metadata();
+        return CommittedOffset.removed(groupId, PREFIX + topicId + ":" + committed.offset() + ":" + kept, partition);
     }
 
     /** Empty unless the event is a note about this topic. */
-    public static Optional<FormerOffset> notedBy(GroupEvent event, Uuid topicId) {
+    public static Optional<FormerOffset> offsetIn(GroupEvent event, Uuid topicId) {
         if (event instanceof GroupEvent.Stored(CoordinatorRecord record)
                 && record.key() instanceof OffsetCommitKey key
                 && key.topic().startsWith(PREFIX)) {
