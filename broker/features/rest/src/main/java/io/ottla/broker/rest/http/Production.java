@@ -14,7 +14,6 @@ import io.ottla.broker.rest.send.Receipt;
 import io.ottla.broker.schemas.http.UserRights;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.registry.rest.Rights;
-import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -142,9 +141,12 @@ final class Production {
                 chargeReading();
                 Reply<TopicImage> found = services.producer().topic(topicName, user);
                 if (!found.isOk()) {
-                    String why = found.error() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
-                            ? ""
-                            : ", and it cannot be created: " + found.reason();
+                    String why = switch (found.error()) {
+                        case UNKNOWN_TOPIC_OR_PARTITION -> "";
+                        case POLICY_VIOLATION ->
+                            ", and a team's limit or a policy forbids its creation. 'ottla topics create' names the cause";
+                        default -> ", and it cannot be created: " + found.reason();
+                    };
                     throw new Problem(codeOfMissingTopic, "There is no topic " + topicName + why);
                 }
                 topic = found.value();
