@@ -3,6 +3,7 @@ package io.ottla.broker.cli;
 import static io.ottla.broker.provision.Resources.AUTHORIZER;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
@@ -97,7 +98,7 @@ class BinCommandsTest {
 
     private static List<String> foldersOf(String topic) {
         return Stream.of(folder.resolve("data").toFile().list())
-                .filter(name -> name.startsWith(topic + "-"))
+                .filter(name -> name.matches(topic + "[-.].*"))
                 .toList();
     }
 
@@ -200,6 +201,31 @@ class BinCommandsTest {
         awaitBin(list -> list.contains("keyless"));
 
         assertThat(ADMIN.run(0, "topics undelete keyless --dry-run --force")).contains("a compaction may have removed");
+    }
+
+    /** A log whose records go through the journal has not written its leader epochs yet. */
+    @Test
+    void aLargeLogInTheBinNeedsNoRecovery() {
+        fill("large", 2, JOURNALED);
+        Map<String, Object> config = Map.of("bootstrap.servers", "localhost:" + PORTS.getFirst());
+        try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+            for (int i = 0; i < 49; i++) {
+                assertThat(producer.send(new ProducerRecord<>("large", 1, null, "-".repeat(100_000))))
+                        .succeedsWithin(Duration.ofMinutes(1));
+            }
+        }
+
+        delete("large", 1);
+
+        Path log = foldersOf("large-1").stream()
+                .map(folder.resolve("data")::resolve)
+                .findAny()
+                .orElseThrow();
+        Await.until(
+                Duration.ofMinutes(1),
+                () -> "a recovery point at the end",
+                () -> contentOf(log.resolve(".bin-label").toFile()).contains("\"recoveryPoint\":50"));
+        assertThat(log.resolve("leader-epoch-checkpoint")).hasContent("0\n1\n0 0");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.ottla.storage.log.partition;
 
+import io.ottla.storage.log.CompleteSegments;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.append.LogAppender;
@@ -11,6 +12,7 @@ import io.ottla.storage.log.state.LogGuard;
 import io.ottla.storage.log.state.LogState;
 import io.ottla.storage.segment.CorruptLogException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /** Closes a log, cleanly or without writing. Used by the log's thread. */
@@ -90,19 +92,21 @@ public final class LogClosing {
 
     /**
      * Like {@link #abandon}, for a log that may be opened again. First closes a large active segment, so that a recovery need
-     * not read it once its files are forced. Returns the offset below which the segments and their indexes are complete.
+     * not read it once its files are forced.
      */
-    public long setAside(long nowMs) {
+    public CompleteSegments setAside(long nowMs) {
         boolean isWorthRolling = log.segments().active().sizeBytes() >= ROLLED_FROM_BYTES
                 && !log.status().hasFailed()
                 && !log.status().isTruncating()
                 && appender.writer().background() == null;
         try {
             return isWorthRolling && guard.runRepeatable("closing", () -> appender.rollAtEnd(nowMs))
-                    ? log.offsets().logEndOffset()
-                    : log.offsets().recoveryPoint();
+                    ? new CompleteSegments(
+                            log.offsets().logEndOffset(),
+                            List.copyOf(log.epochs().entries()))
+                    : CompleteSegments.NONE;
         } catch (StorageFailure | CorruptLogException refused) {
-            return log.offsets().recoveryPoint();
+            return CompleteSegments.NONE;
         } finally {
             abandon();
         }

@@ -5,6 +5,7 @@ import io.ottla.controller.image.ImageDelta;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.FoundPartition;
 import io.ottla.storage.dirs.LogDirs;
+import io.ottla.storage.log.CompleteSegments;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.environment.PendingDeletions;
 import io.ottla.wire.io.Uuid;
@@ -36,9 +37,8 @@ public interface LogBin {
      * Called for the closed log of a deleted topic, before its folder is renamed.
      *
      * @param last the last view with the topic
-     * @param completeOffset the segments below it and their indexes are complete, though perhaps not on disk
      */
-    default void label(FoundPartition log, ClusterView last, LogCondition condition, long completeOffset) {}
+    default void label(FoundPartition log, ClusterView last, LogCondition condition, CompleteSegments complete) {}
 
     /**
      * Like {@link #label}, for the logs that a start finds although the broker has no such replicas. Returns those that

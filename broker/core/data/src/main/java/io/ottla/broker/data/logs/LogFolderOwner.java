@@ -19,6 +19,7 @@ import io.ottla.storage.dirs.FutureFolder;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.dirs.OffsetCheckpoint;
+import io.ottla.storage.log.CompleteSegments;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.environment.PendingDeletions;
@@ -66,7 +67,7 @@ final class LogFolderOwner {
     private final Map<TopicPartition, Runnable> openAfterDeletion = new HashMap<>();
 
     /** For each closed log that may go to the bin, the result of {@code LogClosing.setAside}. */
-    private final Map<TopicPartition, Long> completeOffsets = new HashMap<>();
+    private final Map<TopicPartition, CompleteSegments> completeSegments = new HashMap<>();
 
     private final SharedFolders sharedFolders;
     private final StartupRecovery recovery;
@@ -386,7 +387,7 @@ final class LogFolderOwner {
                         log,
                         last,
                         ledgers.conditionOf(topicId, name.partition()),
-                        completeOffsets.getOrDefault(name, 0L)));
+                        completeSegments.getOrDefault(name, CompleteSegments.NONE)));
         delete(name, topicId, delayMs, labelling);
     }
 
@@ -415,7 +416,7 @@ final class LogFolderOwner {
             log.closing().abandon();
             return;
         }
-        long completeOffset = log.closing().setAside(nowMs);
+        CompleteSegments complete = log.closing().setAside(nowMs);
         Map<OffsetCheckpoint, Long> last = new EnumMap<>(OffsetCheckpoint.class);
         last.put(OffsetCheckpoint.LOG_START_OFFSET, log.logStartOffset());
         last.put(OffsetCheckpoint.RECOVERY_POINT, log.recoveryPoint());
@@ -424,14 +425,14 @@ final class LogFolderOwner {
         TopicPartition name = partition.name();
         urgent.execute(() -> {
             last.forEach((checkpoint, offset) -> dirs.note(checkpoint, Map.of(name, offset)));
-            completeOffsets.put(name, completeOffset);
+            completeSegments.put(name, complete);
         });
     }
 
     private void deleted(TopicPartition name, Uuid topicId, long delayMs, Runnable whenClosed) {
         urgent.runWaiting();
         whenClosed.run();
-        completeOffsets.remove(name);
+        completeSegments.remove(name);
         status.replicaDirs().deleted(topicId, name.partition());
         discard(name, delayMs);
         ledgers.forget(topicId, name.partition());

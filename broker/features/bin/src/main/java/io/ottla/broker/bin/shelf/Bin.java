@@ -18,6 +18,7 @@ import io.ottla.storage.dirs.FoundPartition;
 import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.dirs.PartitionFolder;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.log.CompleteSegments;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.environment.PendingDeletions.Deletion;
 import io.ottla.storage.log.environment.SegmentBin;
@@ -77,8 +78,8 @@ public final class Bin implements LogBin, SegmentBin {
     }
 
     @Override
-    public void label(FoundPartition log, ClusterView last, LogCondition condition, long completeOffset) {
-        intake.label(log, last.image(), condition, completeOffset);
+    public void label(FoundPartition log, ClusterView last, LogCondition condition, CompleteSegments complete) {
+        intake.label(log, last.image(), condition, complete);
     }
 
     @Override

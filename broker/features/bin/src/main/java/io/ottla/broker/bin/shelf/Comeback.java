@@ -16,6 +16,7 @@ import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.dirs.PartitionFolder;
 import io.ottla.storage.dirs.StrayLog;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.log.CompleteSegments;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.log.environment.PendingDeletions.Deletion;
 import io.ottla.wire.io.Uuid;
@@ -149,7 +150,7 @@ record Comeback(LogDirs dirs, Shelf shelf, Intake intake) {
         new StrayLog(disk, folder).noteTopic(origin.topicId());
         label.write(disk, folder);
         var log = new KeptLog(disk, folder, label);
-        log.force(0);
+        log.force(CompleteSegments.NONE);
         disk.forceDirectory(live.dir().path());
         return Optional.of(log);
     }

@@ -16,6 +16,7 @@ import io.ottla.storage.dirs.FoundPartition;
 import io.ottla.storage.dirs.PartitionFolder;
 import io.ottla.storage.dirs.StrayLog;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.log.CompleteSegments;
 import io.ottla.storage.log.LogCheckpoint;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.environment.PendingDeletions.Deletion;
@@ -44,7 +45,7 @@ final class Intake {
     private final Shelf shelf;
 
     /** The logs that are not yet on disk, with the arguments for {@link KeptLog#force}. */
-    private final SequencedMap<Shelf.Key, Long> unforced = new LinkedHashMap<>();
+    private final SequencedMap<Shelf.Key, CompleteSegments> unforced = new LinkedHashMap<>();
 
     private boolean isForcing;
 
@@ -64,7 +65,7 @@ final class Intake {
     }
 
     /** See {@link LogBin#label}. */
-    boolean label(FoundPartition log, ClusterImage last, LogCondition condition, long completeOffset) {
+    boolean label(FoundPartition log, ClusterImage last, LogCondition condition, CompleteSegments complete) {
         TopicImage topic = last.topics().topic(log.topicId().orElseThrow());
         int index = log.partition().partition();
         if (topic == null || topic.partition(index) == null || !takesRecordsOf(topic.name(), last)) {
@@ -86,8 +87,8 @@ final class Intake {
                     !condition.damage().isEmpty(),
                     room.keeper().nowMs());
             label.write(disk, log.folder());
-            if (completeOffset > label.recoveryPoint()) {
-                unforced.put(new Shelf.Key(label.origin(), index, true), completeOffset);
+            if (complete.endOffset() > label.recoveryPoint()) {
+                unforced.put(new Shelf.Key(label.origin(), index, true), complete);
             }
             return true;
         } catch (IOException refused) {
@@ -113,7 +114,7 @@ final class Intake {
                     disk, room.dirs().metadataDir().path(), ids);
             for (FoundPartition log : bare) {
                 ClusterImage last = images.get(log.topicId().orElseThrow());
-                if (last != null && label(log, last, LogCondition.SOUND, 0)) {
+                if (last != null && label(log, last, LogCondition.SOUND, CompleteSegments.NONE)) {
                     labelled.add(log);
                 }
             }
@@ -145,7 +146,8 @@ final class Intake {
                 Holding holding = log.get().holding();
                 shelf.put(new Shelf.Item(holding, folder, Optional.of(deletion)));
                 if (holding.offsets().end() > 0) {
-                    unforced.putIfAbsent(new Shelf.Key(holding.origin(), holding.partition(), true), 0L);
+                    unforced.putIfAbsent(
+                            new Shelf.Key(holding.origin(), holding.partition(), true), CompleteSegments.NONE);
                 }
                 forceSoon();
             }
@@ -170,13 +172,12 @@ final class Intake {
 
     /** Forces a log now, if it still waits for that. */
     void force(Shelf.Key key) {
-        Long completeOffset = unforced.remove(key);
-        Optional<KeptLog> log = Optional.ofNullable(completeOffset)
-                .flatMap(_ -> shelf.find(key))
-                .flatMap(item -> keptIn(item.folder()));
+        CompleteSegments complete = unforced.remove(key);
+        Optional<KeptLog> log =
+                Optional.ofNullable(complete).flatMap(_ -> shelf.find(key)).flatMap(item -> keptIn(item.folder()));
         try {
             if (log.isPresent()) {
-                log.get().force(completeOffset);
+                log.get().force(complete);
             }
         } catch (IOException goneOrRefused) {
             LOG.debug("Could not force {} to disk", log.get().folder(), goneOrRefused);

@@ -7,20 +7,17 @@ import io.ottla.storage.dirs.StrayLog;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.Fsync;
-import io.ottla.storage.epoch.EpochEntry;
-import io.ottla.storage.epoch.LeaderEpochCache;
 import io.ottla.storage.journal.JournalMark;
+import io.ottla.storage.log.CompleteSegments;
 import io.ottla.storage.log.LeaderEpochCheckpoint;
 import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.storage.segment.SegmentOnDisk;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /** A folder with a {@link Label}. */
 record KeptLog(Disk disk, Path folder, Label label) {
@@ -62,13 +59,12 @@ record KeptLog(Disk disk, Path folder, Label label) {
     /**
      * Forces the label and the unflushed records, which the journal no longer covers. Then moves the label's recovery point
      * up, so that an undelete need not read the log.
-     *
-     * @param completeOffset see {@link LogBin#label}
      */
-    void force(long completeOffset) throws IOException {
+    void force(CompleteSegments complete) throws IOException {
+        boolean isAhead = complete.endOffset() > label.recoveryPoint();
         for (SegmentFileName segment : new StrayLog(disk, folder).segments().reversed()) {
             for (SegmentFileName.Kind kind : SegmentFileName.Kind.values()) {
-                if (!kind.isIndex() || completeOffset > label.recoveryPoint()) {
+                if (isAhead || !kind.isIndex()) {
                     Fsync.ifPresent(disk, folder.resolve(SegmentFileName.of(segment.baseOffset(), kind)));
                 }
             }
@@ -78,25 +74,14 @@ record KeptLog(Disk disk, Path folder, Label label) {
         }
         Fsync.ifPresent(disk, Label.pathIn(folder));
         Fsync.ifPresent(disk, folder.resolve(PartitionMetadataFile.NAME));
-        boolean isComplete = completeOffset > label.recoveryPoint() && hasLastEpochOnDisk();
         for (JournalMark mark : JournalMark.in(folder, disk.list(folder))) {
             mark.remove(disk);
         }
         disk.forceDirectory(folder);
-        if (isComplete) {
-            label.withRecoveryPoint(completeOffset).replace(disk, folder);
+        if (isAhead) {
+            Path epochs = folder.resolve(LeaderEpochCheckpoint.FILE_NAME);
+            AtomicFile.replace(disk, epochs, LeaderEpochCheckpoint.encode(complete.epochs()));
+            label.withRecoveryPoint(complete.endOffset()).replace(disk, folder);
         }
-    }
-
-    /** A recovery believes the file of the leader epochs up to the recovery point, and that file is written late. */
-    private boolean hasLastEpochOnDisk() throws IOException {
-        Path file = folder.resolve(LeaderEpochCheckpoint.FILE_NAME);
-        Fsync.ifPresent(disk, file);
-        Optional<ByteBuffer> content = AtomicFile.read(disk, file).filter(ByteBuffer::hasRemaining);
-        List<EpochEntry> entries = content.isEmpty() ? List.of() : LeaderEpochCheckpoint.decode(content.get());
-        Copy copy = copy();
-        return new LeaderEpochCache(entries)
-                .epochForOffset(copy.offsets().end() - 1)
-                .equals(OptionalInt.of(copy.lastEpoch()));
     }
 }
