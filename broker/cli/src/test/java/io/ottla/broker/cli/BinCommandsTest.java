@@ -88,6 +88,10 @@ class BinCommandsTest {
 
     private static void delete(String topic, int entries) {
         assertThat(ADMIN.run(0, "topics delete --force " + topic)).contains("'ottla topics undelete " + topic);
+        Await.until(
+                Duration.ofMinutes(1),
+                () -> "no live log",
+                () -> foldersOf(topic).stream().allMatch(name -> name.endsWith("-delete")));
         awaitBin(list ->
                 list.lines().filter(line -> line.startsWith(topic + " ")).count() == entries);
     }
@@ -203,10 +207,10 @@ class BinCommandsTest {
         assertThat(ADMIN.run(0, "topics undelete keyless --dry-run --force")).contains("a compaction may have removed");
     }
 
-    /** A log whose records go through the journal has not written its leader epochs yet. */
+    /** A log that was never flushed has no file of its leader epochs. */
     @Test
     void aLargeLogInTheBinNeedsNoRecovery() {
-        fill("large", 2, JOURNALED);
+        fill("large", 2, " ottla.acks.all.flush.enable=false");
         Map<String, Object> config = Map.of("bootstrap.servers", "localhost:" + PORTS.getFirst());
         try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
             for (int i = 0; i < 49; i++) {
