@@ -10,6 +10,7 @@ import io.ottla.broker.console.ConsoleUser;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.testing.Fault;
 import io.ottla.broker.testing.StoredRecord;
+import io.ottla.testkit.Await;
 import io.ottla.wire.api.ApiKey;
 import java.time.Duration;
 import java.util.List;
@@ -99,11 +100,12 @@ class RestClusterTest {
                 .get();
     }
 
-    /** A change reaches broker 1 a moment after its response. The test's timeout ends the wait. */
-    private static void await(Supplier<String> request, String start) throws InterruptedException {
-        while (!request.get().startsWith(start)) {
-            Thread.sleep(10);
-        }
+    /** A change reaches broker 1 a moment after its response. */
+    private static void await(Supplier<String> request, String start) {
+        Await.until(
+                Duration.ofMinutes(2),
+                () -> "a response that begins with " + start,
+                () -> request.get().startsWith(start));
     }
 
     private static List<String> values(String topic) {
