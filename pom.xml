@@ -78,7 +78,7 @@
 
   <properties>
     <!-- Ottla's version. "package/version NEW" sets it here, and in the few files that cannot read it. -->
-    <revision>1.4.0</revision>
+    <revision>2.0.0</revision>
     <!-- The name of a published jar on the module path: its artifact's name, with dots. Java derives the same name from
          the file's name, so it holds for each release. -->
     <module.name/>

@@ -45,7 +45,7 @@
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-junit-spring</artifactId>
-      <version>1.4.0</version>
+      <version>2.0.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
