@@ -89,6 +89,10 @@ nav:
       - Configuration: configuration.md
       - Glossary: glossary.md
       - Dependencies: dependencies.md
+  - Appendix:
+      - All commands: appendix/commands.md
+      - All settings: appendix/settings.md
+      - All metrics: appendix/metrics.md
   - Internals:
       - Architecture: architecture.md
       - Inside a node: internals/node.md

@@ -49,7 +49,9 @@ final class RemoteProgram extends ClientCommand {
                         BucketOptions.ENVIRONMENT,
                         DRY_RUN.describedAs("Only checks, and lists the partitions."));
         // RestoreProgram has the options of the step "restore".
-        return new Usage().step(RESTORE, new Usage()).step(EXPORT, export);
+        return new Usage()
+                .step(RESTORE, new Usage("Brings topics back from tiered storage."))
+                .step(EXPORT, export);
     }
 
     @Override

@@ -42,7 +42,7 @@ class ReleasedNamesTest {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
 
-    /** Writes the list of a release. The arguments are its {@code docs/metrics.md}, and the file to write. */
+    /** Writes the list of a release. The arguments are its {@code docs/appendix/metrics.md}, and the file to write. */
     public static void main(String[] arguments) throws IOException {
         Files.write(Path.of(arguments[1]), names(Path.of(arguments[0])));
     }
@@ -66,7 +66,7 @@ class ReleasedNamesTest {
         return definitions.keys().stream().map(key -> resource + " " + key.name());
     }
 
-    /** Each metric with its type, and once more for each label. {@code MetricsPageTest} keeps the page true. */
+    /** Each metric with its type, and once more for each label. {@code MetricsAppendixTest} keeps the page true. */
     private static Stream<String> metrics(Path page) throws IOException {
         return Files.readAllLines(page).stream()
                 .filter(line -> line.matches("\\| `(ottla|process|jvm)_.*"))
@@ -84,7 +84,7 @@ class ReleasedNamesTest {
 
     @Test
     void eachSettingAndMetricStillExists() throws IOException {
-        List<String> present = names(Checkout.root().resolve("docs/metrics.md"));
+        List<String> present = names(Checkout.root().resolve("docs/appendix/metrics.md"));
 
         assertThat(released("names"))
                 .filteredOn(name -> !present.contains(name))

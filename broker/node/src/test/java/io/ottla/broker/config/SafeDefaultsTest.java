@@ -4,12 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.node.NodeConfigs;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Which nodes get Ottla's defaults, and which Kafka's. The effect of each default is tested with its feature. */
@@ -34,19 +30,6 @@ class SafeDefaultsTest {
         assertThat(keysOf(NodeConfigs.builder().temporaryData())).doesNotContainKey(FLUSH);
         assertThat(keysOf(NodeConfigs.builder().temporaryData().set("ottla.defaults", "ottla")))
                 .containsEntry(FLUSH, "true");
-    }
-
-    @Test
-    void theManualListsEachDefault() throws IOException {
-        String section = Files.readString(Path.of("../../docs/configuration.md"))
-                .split("### Ottla's defaults", 2)[1]
-                .split("\n#", 2)[0];
-
-        assertThat(Pattern.compile("(?m)^\\| `([a-z.]+)` \\|")
-                        .matcher(section)
-                        .results()
-                        .map(row -> row.group(1)))
-                .containsExactlyInAnyOrderElementsOf(keysOfTable());
     }
 
     @Test

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Names all keys that only Ottla has, and reads those of the core. The names of the features' keys are here too, since
- * files and variables are checked for unknown keys and secrets before a node is assembled.
+ * files and variables are checked for unknown keys and secrets before a node is assembled. The resource
+ * {@code keys.txt} describes each key for the manual.
  */
 public final class OttlaKeys {
     /** The number of bytes of each volume that stay free of records. */

@@ -29,7 +29,7 @@ import java.util.Random;
 
 /**
  * Sends requests to the group coordinator of a simulated broker, so that each metric of the coordinator has a value.
- * Used by {@link MetricsPageTest}.
+ * Used by {@link MetricsAppendixTest}.
  */
 final class GroupTraffic {
     /** After this time, the coordinator has counted its groups. */

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** For the test of {@code docs/metrics.md}: a sample of each metric that is computed only when Prometheus asks. */
+/** For {@code docs/appendix/metrics.md}: a sample of each metric that is computed only when Prometheus asks. */
 public final class AllValues {
     private AllValues() {}
 

@@ -5,8 +5,11 @@ import static java.util.Map.entry;
 import java.util.Map;
 
 /**
- * The meaning of each metric, by its name within the broker. The texts give times in seconds, even if a name ends with
- * {@code _ms}. {@link Exposition} converts the values. A test checks that {@code docs/metrics.md} has the same words.
+ * The meaning of each metric, by its name within the broker. Parentheses name Kafka's closest metric, if its name is
+ * very different.
+ *
+ * <p>The texts give times in seconds, even if a name ends with
+ * {@code _ms}. {@link Exposition} converts the values. {@code .ci/appendix} copies the texts into the manual.
  */
 final class HelpTexts {
     /** For example, {@code controller_connections} are the {@code connections} of the controller listener. */
@@ -21,7 +24,9 @@ final class HelpTexts {
             entry(
                     "console_request_errors_total",
                     "The part of the errors in responses that the client ottla-console got"),
-            entry("request_time_us", "Time from reading the last byte of a request to its response, waiting included"),
+            entry(
+                    "request_time_us",
+                    "Time from reading the last byte of a request to its response, waiting included (TotalTimeMs)"),
             entry("network_threads", "I/O loops that the load needs at present"),
             entry(
                     "replica_fetchers",
@@ -56,7 +61,9 @@ final class HelpTexts {
             entry("logins_refused_total", "Logins of clients that failed"),
             entry("network_received_bytes_total", "Bytes of received requests, over all listeners"),
             entry("network_sent_bytes_total", "Bytes of sent responses, over all listeners"),
-            entry("shard_queued_messages", "Messages that wait for a shard, the owner of some of the partitions"),
+            entry(
+                    "shard_queued_messages",
+                    "Messages that wait for a shard, the owner of some of the partitions (RequestQueueSize)"),
             entry("rest_requests_total", "Requests that the REST proxy has responded to, by their HTTP status"),
             entry("rest_records_total", "Records that the REST proxy has sent to their leaders, as stored or failed"),
             entry("schema_requests_total", "Requests that the schema registry has responded to, by their HTTP status"),
@@ -96,10 +103,12 @@ final class HelpTexts {
                     "Times that a replica joined the in-sync replicas of a partition that this broker leads"),
             entry(
                     "follower_lag_records",
-                    "The most records that another broker lacks in a partition that this broker leads"),
-            entry("topic_written_records_total", "Records that clients have written to the topic"),
-            entry("topic_written_bytes_total", "Bytes that clients have written to the topic, as they are stored"),
-            entry("topic_read_bytes_total", "Bytes of the topic that were sent to clients"),
+                    "The most records that another broker lacks in a partition that this broker leads (MaxLag)"),
+            entry("topic_written_records_total", "Records that clients have written to the topic (MessagesInPerSec)"),
+            entry(
+                    "topic_written_bytes_total",
+                    "Bytes that clients have written to the topic, as they are stored (BytesInPerSec)"),
+            entry("topic_read_bytes_total", "Bytes of the topic that were sent to clients (BytesOutPerSec)"),
             entry("topic_size_bytes", "Size of the topic's partitions that this broker leads"),
             entry("share_in_flight_records", "Records that the share group's members hold"),
             entry("share_awaiting_retry_records", "Records that wait for the end of their back-off"),
@@ -138,7 +147,7 @@ final class HelpTexts {
             entry("replicas_damaged", "Replicas on this broker with records that they cannot read"),
             entry(
                     "replicas_aside",
-                    "Replicas on this broker that are out of sync: under repair, stale, or on a full or too slow disk"),
+                    "Replicas on this broker that are out of sync. The reason is damage, stale, full (disk) or slow (disk)"),
             entry("replica_repairs_total", "Damaged or stale replicas that have got their records again"),
             entry("scrub_bytes_total", "Bytes of logs that were checked for damage in the background"),
             entry("scrub_rounds_total", "Completed checks of all logs in the background"),
@@ -156,7 +165,8 @@ final class HelpTexts {
                     "Responses of other brokers that this broker has refused, because the network has corrupted them"),
             entry(
                     "cut_records",
-                    "Offsets that this broker has truncated because their leaders lack them, and keeps in files"),
+                    "Offsets that this broker has truncated because their leaders lack them, and keeps in files."
+                            + " The state committed means lost records; unconfirmed is usual after the crash of a leader"),
             entry(
                     "client_metrics_instances",
                     "Clients that have lately asked this broker for subscriptions, or pushed metrics"),

@@ -26,7 +26,7 @@ import io.ottla.broker.security.sasl.SaslSettings;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.controller.image.SecurityImage;
-import io.ottla.testkit.Checkout;
+import io.ottla.testkit.AppendixPage;
 import io.ottla.testkit.FreePorts;
 import io.ottla.wire.message.AddPartitionsToTxnRequest;
 import io.ottla.wire.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopic;
@@ -36,9 +36,8 @@ import io.prometheus.metrics.model.snapshots.InfoSnapshot;
 import io.prometheus.metrics.model.snapshots.Label;
 import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,37 +47,46 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** {@code docs/metrics.md} lists all metrics that there are, and no others. */
+/** Generates {@code docs/appendix/metrics.md} from the metrics that the parts of a node expose. */
 @Timeout(120)
-class MetricsPageTest {
+class MetricsAppendixTest {
     /** After this time, a coordinator has updated the metrics about its state. */
     private static final long CENSUS_MS = 30_000;
 
-    /** A row of the page's tables, without the last column. */
-    private record Line(String name, String type, String labels, String unit, String meaning) {
-        static Line of(String text) {
-            String[] cells = text.replace("`", "").split("\\|", -1);
-            return new Line(cells[1].strip(), cells[2].strip(), cells[3].strip(), cells[4].strip(), cells[5].strip());
-        }
-
+    private record Line(String name, String type, String labels, String meaning) {
         static Line of(MetricSnapshot metric) {
             MetricMetadata about = metric.getMetadata();
             String labels = metric.getDataPoints().getFirst().getLabels().stream()
                     .map(Label::getName)
                     .collect(Collectors.joining(", "));
-            String unit = about.hasUnit() ? about.getUnit().toString() : "";
             return switch (metric) {
-                case CounterSnapshot counter ->
-                    new Line(about.getName() + "_total", "counter", labels, unit, about.getHelp());
-                case GaugeSnapshot gauge -> new Line(about.getName(), "gauge", labels, unit, about.getHelp());
-                case InfoSnapshot info -> new Line(about.getName() + "_info", "gauge", labels, unit, about.getHelp());
-                default -> new Line(about.getName(), "histogram", labels, unit, about.getHelp());
+                case CounterSnapshot _ -> new Line(about.getName() + "_total", "counter", labels, about.getHelp());
+                case GaugeSnapshot _ -> new Line(about.getName(), "gauge", labels, about.getHelp());
+                case InfoSnapshot _ -> new Line(about.getName() + "_info", "gauge", labels, about.getHelp());
+                default -> new Line(about.getName(), "histogram", labels, about.getHelp());
             };
         }
     }
 
     @Test
-    void thePageListsAllMetrics() throws Exception {
+    void thePageIsCurrent() throws Exception {
+        List<Line> lines = Exposition.of(allSamples()).stream()
+                .map(Line::of)
+                .sorted(Comparator.comparing(Line::name))
+                .toList();
+        assertThat(lines).as("metrics without a line in HelpTexts").noneMatch(line -> line.meaning() == null);
+
+        AppendixPage page = new AppendixPage("metrics.md", "All metrics", "a node's metrics, and their `HelpTexts`");
+        page.paragraph("[Monitoring](../metrics.md) says how to scrape these metrics, and which to watch. Some appear"
+                + " only with their feature, or with their first event. A controller listener has its own metrics of"
+                + " requests and connections, such as `ottla_controller_requests_total`.");
+        page.table("metric", "type", "labels", "meaning");
+        lines.forEach(line -> page.row("`" + line.name() + "`", line.type(), line.labels(), line.meaning()));
+
+        page.assertFileIsCurrent();
+    }
+
+    private static List<Sample> allSamples() throws Exception {
         Map<MetricName, Sample> samples = new HashMap<>();
         int controllerPort = FreePorts.pick();
         // Only a node that others can join has the metrics of faults and repairs.
@@ -111,12 +119,7 @@ class MetricsPageTest {
         add(logins(), samples);
         add(clients(), samples);
         AllValues.samples().forEach(sample -> samples.put(sample.name(), sample));
-
-        List<Line> exposed = Exposition.of(new ArrayList<>(samples.values())).stream()
-                .map(Line::of)
-                .toList();
-
-        assertThat(page()).containsExactlyInAnyOrderElementsOf(exposed);
+        return new ArrayList<>(samples.values());
     }
 
     private static void add(Metrics metrics, Map<MetricName, Sample> samples) {
@@ -175,12 +178,5 @@ class MetricsPageTest {
         MetricsRegistry metrics = new MetricsRegistry();
         new BrokerHealth(service.views(), service.partitions(), metrics).onImage(image, image, ImageDelta.ofAll(image));
         return metrics;
-    }
-
-    private static List<Line> page() throws IOException {
-        return Files.readAllLines(Checkout.root().resolve("docs/metrics.md")).stream()
-                .filter(line -> line.matches("\\| `(ottla|process|jvm)_.*"))
-                .map(Line::of)
-                .toList();
     }
 }
