@@ -25,5 +25,11 @@
  *
  * <p>In each step of a compaction, the files are named as in Kafka. So Ottla can finish or undo a compaction that Kafka
  * has begun, and Kafka one that Ottla has begun.
+ *
+ * <p>Compaction leaves out records that are not on disk yet, and records whose transaction marker is not. After a power
+ * failure, the newer record of a key could otherwise be lost, and the older record compacted away.
+ *
+ * <p>On a full disk, compaction passes over a segment whose remains do not fit, and then keeps all later tombstones and
+ * markers. It also passes over damaged segments, whose repair needs room for a whole segment.
  */
 package io.ottla.storage.compaction;

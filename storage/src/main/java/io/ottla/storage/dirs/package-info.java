@@ -37,8 +37,22 @@
  *   &lt;log&gt;/gap-source-*  MarkFiles       before a leader's gap is copied  no      an unfinished copy passes for whole
  *   &lt;log&gt;/removed-*     LogMarks        before a swap or a copied gap    no      the cleaner's checkpoint serves
  *   &lt;log&gt;/cleaned-*     LogMarks        before a copy's first records    no      an unfinished copy begins again
- *   &lt;log&gt;/arrival-*   LogArrivals     before old records are appended  no      they expire by their timestamps
+ *   &lt;log&gt;/arrival-*     LogArrivals     before old records are appended  no      they expire by their timestamps
  *   &lt;log&gt;/rebuild-*     MarkFiles       as a rebuild advances            no      the rebuild stays unfinished
  * </pre>
+ *
+ * <h2>After a failed fsync</h2>
+ *
+ * Linux keeps the pages of a failed writeback readable, but never writes them. So a start after a crash writes the
+ * records above the recovery point again, and forces them. It does so for logs with {@code flush.messages} or
+ * {@code flush.ms}, and for all logs if {@code ottla-failed-sync} exists. After a known failure, the start first evicts
+ * those pages. Otherwise ext4 writes their blocks, but leaves them marked as unwritten, and they later read as zeros.
+ *
+ * <h2>Checksums</h2>
+ *
+ * A wrong log start would delete records on all replicas. So on a cluster's node, {@code log-start-offset-checkpoint}
+ * ends with a checksum, and a file that fails the check is ignored. Records that DeleteRecords has removed can then
+ * show again. The cluster id is stored only in {@code meta.properties}, so a changed letter goes unnoticed on a node
+ * with one log directory.
  */
 package io.ottla.storage.dirs;

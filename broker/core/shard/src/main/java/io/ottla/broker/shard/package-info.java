@@ -18,5 +18,9 @@
  * <p>{@link io.ottla.broker.shard.Shard} has neither thread nor clock. In a broker, {@link
  * io.ottla.broker.shard.ShardThread} calls its method {@code turn}, on the shard's own thread or on an I/O loop. Tests
  * call {@code turn} themselves.
+ *
+ * <p>An I/O loop that takes a turn saves a thread switch, but its other connections wait for the shard's writes. So no
+ * I/O loop takes the turns of a shard with a slow log directory. A disk that hangs without warning can still hold up a
+ * loop. A burst ends after 10 ms, so that its writes never wait for a stream of costly messages.
  */
 package io.ottla.broker.shard;

@@ -6,5 +6,9 @@
  *                   │ waits                              │ waits
  *                   BuiltPrincipals                      PluginRights
  * </pre>
+ *
+ * <p>An authorizer gets Kafka's {@code RequestContext}, with the client's software. As in Kafka, the controller learns
+ * neither the software nor the port of a forwarded request. A principal builder gets Kafka's {@code ScramSaslServer}
+ * only with a handler for SCRAM, and otherwise a {@code SaslServer} with the mechanism and the user.
  */
 package io.ottla.broker.plugins;

@@ -10,5 +10,12 @@
  * </ol>
  *
  * <p>If the cluster deletes records before a pass has copied them, another pass follows.
+ *
+ * <p>Where compaction has left a gap in the new offsets, the run continues to that response's high watermark, below
+ * which the key's newer record lies. The gap may also have held a tombstone. So the partition is copied anew if half of
+ * {@code delete.retention.ms} has passed since the copy had all records.
+ *
+ * <p>A run that has lost a right, or whose mirror is behind, commits its gaps with the time of the last complete point,
+ * plus a millisecond. So the backup goes on ageing in {@code ottla status}.
  */
 package io.ottla.broker.cli.backup.save;

@@ -23,5 +23,10 @@
  *   <li>The marker has the producer's next epoch, by the rules of transaction version 2. So the log refuses it once a
  *       later transaction has records there.
  * </ul>
+ *
+ * <p>All replicas have lost records here, so the outcome can be wrong in two ways. The leader aborts if the commit is
+ * lost or compacted away, or under transaction version 1, whose commits cannot be told apart. And the orphan shares the
+ * outcome of the producer's next transaction if that comes under version 1, or while a coordinator is silent for a
+ * minute.
  */
 package io.ottla.broker.coordinator.orphan;

@@ -9,5 +9,10 @@
  * </pre>
  *
  * <p>Work is counted in steps, and never by a clock. So a simulation takes the same course in each run.
+ *
+ * <p>A heartbeat with an expression goes to its coordinator once the expression is compiled. The coordinator responds,
+ * and then asks for a search of all topics. A later heartbeat gets the partitions. Only heartbeats cause searches, also
+ * after a topic is created. A single match cannot be interrupted, so a client that overruns its turn sits out the next
+ * turns. A request that loses its place in the queue gets {@code COORDINATOR_LOAD_IN_PROGRESS}, which clients retry.
  */
 package io.ottla.broker.coordinator.regex;

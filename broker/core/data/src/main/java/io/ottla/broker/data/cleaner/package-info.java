@@ -7,5 +7,7 @@
  * folders.
  *
  * <p>{@link io.ottla.broker.data.cleaner.Scrubber} reads all logs at long intervals, to find damage.
+ *
+ * <p>Without that scrub, damage in records that no client reads would outlast their other copies.
  */
 package io.ottla.broker.data.cleaner;

@@ -10,5 +10,10 @@
  *
  * <p>A letter is written at least once. It waits while faults or settings are in its way, and the log says why. It is
  * dropped only if its group stops wanting letters.
+ *
+ * <p>A letter goes to the partition with its source's number, modulo the partition count of the dead-letter topic. A
+ * new leader writes the open letters at the group's next fetch, so resetting or deleting the group before that discards
+ * them. If a client has created the topic first, the broker adds the settings that the topic lacks. Letters are not
+ * compressed, so the topic's {@code max.message.bytes} is nearly {@code socket.request.max.bytes}.
  */
 package io.ottla.broker.data.deadletter;

@@ -22,5 +22,8 @@
  * <p>A {@link io.ottla.broker.data.fetchsession.FetchSessionCache} belongs to one thread, and gets the time and random
  * numbers from its caller. Several caches share the slots of a broker. Each has its own range of session ids, so that
  * an id shows which cache has the session.
+ *
+ * <p>Each change of a partition's offsets or leader must end in {@code ProgressWaits.changed}, which rings the alarms.
+ * A session also reads all its partitions every 10 s, and a follower's session every 2 s.
  */
 package io.ottla.broker.data.fetchsession;

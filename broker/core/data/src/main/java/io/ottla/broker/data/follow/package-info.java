@@ -29,5 +29,14 @@
  * {@code data.repair} rebuilds it. A log that has passed a gap depends on the records that replaced those in it. Until
  * it has them, it asks each new leader for them before its first fetch ({@code LogRepair.checkGaps}), and is rebuilt
  * if they are lost.
+ *
+ * <p>A replica that is out of sync fetches over separate lanes, so that no acknowledgement waits for its history. If it
+ * lacks more than 8 times {@code replica.fetch.max.bytes}, it needs one of four places for its leader. Internal topics
+ * come first, then the smallest ISR, then the smallest lag. A waiting replica asks for one byte every 5 s, so that the
+ * leader keeps its tombstones and can finish a DeleteRecords.
+ *
+ * <p>An election can choose a log that lacks acknowledged records. So a follower saves the records that it truncates,
+ * and waits if it has no room for them. Only an in-sync follower that truncates above its high watermark saves nothing,
+ * so that a failover stays fast.
  */
 package io.ottla.broker.data.follow;

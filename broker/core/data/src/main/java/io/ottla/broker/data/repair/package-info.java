@@ -41,6 +41,9 @@
  * naming its real directory, and so does each start. Its log stays open meanwhile. A leader steps aside only for a follower
  * that has shown that it is fitter, and names that follower to the controller.
  *
+ * <p>A follower on Kafka or on a release up to 1.4.0 tells no {@code Fitness}. It counts as a successor if it delivers
+ * the asked records, if it responds for an empty log, or if Kafka's ACLs forbid the read.
+ *
  * <h2>What a replica does when</h2>
  *
  * <dl>
@@ -93,6 +96,18 @@
  *       none since the replica's end, the replica just catches up. Otherwise it stops fetching at the first gap in the
  *       leader's offsets, rebuilds its stale log, and then catches up.
  * </dl>
+ *
+ * <h2>Holes</h2>
+ *
+ * A hole is a damaged range that no running replica has. After {@code ottla give-up}, the leader's repair leaves the
+ * hole out. Readers wait for that repair, since it may put transaction markers into the hole. There is one exception.
+ * The repair may need other records from a follower, which delivers only committed records, and so must first pass the
+ * hole. Readers then skip the hole at once. If the hole has a marker, that follower can give the transaction another
+ * outcome than its leader.
+ *
+ * <p>A lost segment may have held an abort marker. So {@code read_committed} consumers are refused the transactions
+ * that may have ended there, unless the topic allows unclean elections. Searches by time, uploads and the aborts of
+ * orphaned transactions also wait at missing records.
  *
  * <h2>Classes</h2>
  *

@@ -7,5 +7,9 @@
  * </pre>
  *
  * <p>Without {@code authorizer.class.name}, every client may do everything.
+ *
+ * <p>A check looks up only those groups of a user that some ACL names. The caches of decisions have a SHA-256
+ * fingerprint of the groups in their keys. So two tokens of one user share no decision unless their groups are the
+ * same.
  */
 package io.ottla.broker.security.acl;

@@ -17,5 +17,18 @@
  *
  * <p>Only this package uses the library of Nimbus. Both are loaded only if {@code
  * ottla.console.oidc.client.id} is set.
+ *
+ * <p>Each request to the provider follows no redirect, and is limited to 10 seconds and 256 KiB. Tokens never reach the
+ * browser, except the ID token as {@code id_token_hint} at the logout. The console leaves that hint out while the
+ * brokers would accept the token.
+ *
+ * <p>Some providers need more:
+ *
+ * <ul>
+ *   <li>Okta demands the hint, so without the hint the console skips the logout there.
+ *   <li>Cognito reads the page to return to from {@code logout_uri}.
+ *   <li>Entra ID needs the login's scopes in a renewal. After {@code invalid_scope} or {@code invalid_request}, the
+ *       renewal is sent again without them, since the provider may have granted fewer.
+ * </ul>
  */
 package io.ottla.broker.console.oidc;

@@ -13,5 +13,10 @@
  * </pre>
  *
  * <p>The only stored position is the log's end. Nothing here truncates a log.
+ *
+ * <p>Where the source has deleted offsets that the mirror lacks, the leader appends empty batches and aborts the open
+ * transactions. That cannot be taken back. So a gap at the end of a compacted source stays open for an hour, or at most
+ * a tenth of {@code delete.retention.ms}. A fetch session tells the new start of an idle partition only once, so the
+ * leader begins a new session to confirm that start.
  */
 package io.ottla.broker.mirror.copy;

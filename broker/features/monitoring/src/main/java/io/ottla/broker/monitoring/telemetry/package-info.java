@@ -12,5 +12,9 @@
  * </pre>
  *
  * <p>Clients need no rights to push. So everything that they send has a limit, and their names stay behind a prefix.
+ *
+ * <p>Clients are asked to compress with gzip, which needs no native library. The broker adds up the counters that it
+ * receives, and begins again when the client's subscription, user or address changes. A client disappears three
+ * intervals after its last push, but no sooner than after 10 seconds.
  */
 package io.ottla.broker.monitoring.telemetry;

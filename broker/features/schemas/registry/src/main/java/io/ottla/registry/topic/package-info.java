@@ -13,5 +13,9 @@
  * </pre>
  *
  * <p>A tombstone removes a version, a config or a mode.
+ *
+ * <p>Clients cache ids. So when the highest id loses its last version, a {@code NOOP} record keeps that id. Its key has
+ * blanks, so that Confluent's own {@code NOOP} does not replace it. A repeated record keeps the fields that Ottla does
+ * not know, and stored text is never rewritten.
  */
 package io.ottla.registry.topic;

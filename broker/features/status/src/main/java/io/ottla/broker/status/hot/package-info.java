@@ -11,5 +11,9 @@
  *       ClientWatch  DescribeProducers   lets the leader count its clients for a moment
  *       Advice                           what helps
  * </pre>
+ *
+ * <p>A hot partition has 1.5 times the others' average of records or bytes, or 2.5 times without keys, and more than
+ * chance explains. If a topic gains fewer than 200 records in 2 s, the search looks back by timestamps, for up to 10
+ * minutes. A sample tracks 256 keys for each partition, so a count may be too low by 1.6 % of the records read.
  */
 package io.ottla.broker.status.hot;

@@ -9,5 +9,9 @@
  * </pre>
  *
  * <p>The console shares {@link io.ottla.broker.status.lag.LagAges}, but asks all brokers as its user.
+ *
+ * <p>A lag in time is the broker's time minus the timestamp of the first uncommitted batch, or of the oldest batch if
+ * that one is deleted. Transaction markers count in the lag in records, but up to ten in a row have no age. A broker
+ * reads up to 100 batches for a scrape, and further partitions take turns.
  */
 package io.ottla.broker.status.lag;

@@ -8,5 +8,9 @@
  *                  ├─ TrialFetches    a leader asks its followers for records that it cannot read
  *                  └─ LostEpochs      a replica gets its old leader epochs back
  * </pre>
+ *
+ * <p>A new replica copies what its leader has on disk, and takes earlier leader epochs and producers from the bucket. A
+ * leader with an empty log aborts the transactions that are open at the end of the last uploaded segment. It logs each
+ * of them, since it may have been committed.
  */
 package io.ottla.broker.tier.follow;
