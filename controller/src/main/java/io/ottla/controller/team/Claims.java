@@ -1,6 +1,7 @@
 package io.ottla.controller.team;
 
 import io.ottla.controller.decide.ConfigRules;
+import io.ottla.controller.decide.Reassignment;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
@@ -34,12 +35,14 @@ final class Claims {
         this.nodeId = nodeId;
     }
 
-    /** Counts the replicas of a moving partition before or after its move, whichever are more: it may be cancelled. */
     static int replicasOf(PartitionRegistration partition) {
-        return partition.replicas().size()
-                - Math.min(
-                        partition.addingReplicas().size(),
-                        partition.removingReplicas().size());
+        return replicasOf(Reassignment.of(partition));
+    }
+
+    /** Counts the replicas after a move or after its cancellation, whichever are more. */
+    static int replicasOf(Reassignment move) {
+        return move.replicas().size()
+                - Math.min(move.adding().size(), move.removing().size());
     }
 
     Claim of(TopicImage topic) {

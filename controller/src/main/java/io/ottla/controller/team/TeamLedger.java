@@ -26,6 +26,8 @@ import java.util.Optional;
  */
 public final class TeamLedger {
     private static final String REFUSAL = "Team limit for the prefix ";
+    private static final String CANCEL_FIRST =
+            " Cancel the running reassignment first, since its new replicas would count too.";
 
     private final ClusterImage image;
     private final Teams teams;
@@ -72,14 +74,23 @@ public final class TeamLedger {
         });
     }
 
-    /** Admits a reassignment to so many replicas. Removed replicas count until they are gone. */
-    public Optional<ApiError> admitMove(String topic, PartitionRegistration partition, int replicas) {
+    /**
+     * Admits a reassignment. Removed replicas count until they are gone.
+     *
+     * <p>A move that replaces another can add replicas, although its target has no more than before. For example, after
+     * a move from broker 1 to 2 is changed to broker 3, a cancellation keeps the replicas on both 1 and 2.
+     */
+    public Optional<ApiError> admitMove(String topic, Reassignment present, Reassignment next) {
         return teams.teamOf(topic).flatMap(team -> {
+            int wanted = next.finished().replicas().size();
+            Optional<ApiError> tooFew = wanted < present.finished().replicas().size()
+                    ? refusalOfReplicas(team, topic, wanted)
+                    : Optional.empty();
             Map<String, String> settings = image.configs().ofTopic(topic);
-            Claim added = claims.of(0, Math.max(0, replicas - Claims.replicasOf(partition)), settings);
-            return replicas < Reassignment.of(partition).finished().replicas().size()
-                    ? refusalOfReplicas(team, topic, replicas)
-                    : admit(team, topic, settings, added);
+            Claim added = claims.of(0, Math.max(0, Claims.replicasOf(next) - Claims.replicasOf(present)), settings);
+            String advice = wanted < Claims.replicasOf(next) ? CANCEL_FIRST : "";
+            return tooFew.or(() -> admit(team, topic, settings, added)
+                    .map(refusal -> new ApiError(refusal.code(), refusal.message() + advice)));
         });
     }
 

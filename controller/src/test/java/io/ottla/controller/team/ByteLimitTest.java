@@ -109,4 +109,28 @@ final class ByteLimitTest {
         assertThat(teams.move("pay.a")).isEmpty();
         assertThat(teams.create("pay.b", 1, 1, sized(60))).isEmpty();
     }
+
+    /** A cancellation returns to all replicas that the last move did not add. Those include the first move's target. */
+    @Test
+    void aChangedMoveCountsTheReplicasThatItsCancellationKeeps() {
+        assertThat(teams.create("pay.a", 1, 1, sized(60))).isEmpty();
+        int second = 1 + teams.cluster.partition("pay.a", 0).leader() % 3;
+        int third = 1 + second % 3;
+        assertThat(teams.move("pay.a", second)).isEmpty();
+
+        assertRefused(teams.move("pay.a", third), "would add 60 MiB", "Cancel the running reassignment first");
+        assertThat(teams.move("pay.a")).isEmpty();
+        assertThat(teams.move("pay.a", third)).isEmpty();
+        assertThat(teams.useOf("pay.").bytes()).isEqualTo(60 * MIB);
+    }
+
+    @Test
+    void aMoveThatIsChangedToFewerReplicasCountsThemToo() {
+        assertThat(teams.create("pay.a", 1, 1, sized(40))).isEmpty();
+        teams.cluster.withBrokers(4, 5);
+        int leader = teams.cluster.partition("pay.a", 0).leader();
+        assertThat(teams.move("pay.a", 4, 5)).isEmpty();
+
+        assertRefused(teams.move("pay.a", 1 + leader % 3), "would add 40 MiB");
+    }
 }

@@ -123,11 +123,11 @@ public record AlterPartitionReassignments(List<Target> targets, boolean allowRep
                     ErrorCode.INVALID_REPLICATION_FACTOR,
                     "The replication factor is changed from " + current + " to " + wanted.size());
         }
-        Optional<ApiError> refusal = teams.admitMove(topic.name(), partition, wanted.size());
+        Reassignment next = present.begin(ReplicaList.from(wanted));
+        Optional<ApiError> refusal = teams.admitMove(topic.name(), present, next);
         if (refusal.isPresent()) {
             return refusal;
         }
-        Reassignment next = present.begin(ReplicaList.from(wanted));
         updates.alter(
                 topic,
                 target.partition(),
