@@ -1,6 +1,7 @@
 package io.ottla.controller.team;
 
 import io.ottla.broker.text.LogText;
+import io.ottla.broker.text.Words;
 import io.ottla.broker.text.json.Json;
 import io.ottla.broker.text.json.JsonFields;
 import io.ottla.broker.text.json.JsonObject;
@@ -31,6 +32,9 @@ public record Team(
     private static final List<String> FIELDS = List.of(OWNER, MAX_PARTITIONS, MAX_BYTES, MIN_REPLICAS);
     private static final int OWNER_LENGTH_MAX = 200;
 
+    /** The lowest {@code segment.bytes}. A lower limit admits no topic, and so probably lacks its unit. */
+    private static final long SEGMENT_BYTES_MIN = 1 << 20;
+
     /** @throws IllegalArgumentException with a message for the user */
     public Team {
         // A dot begins valid names, although it is none itself.
@@ -46,6 +50,10 @@ public record Team(
         }
         if (maxPartitions.orElse(1) < 1 || maxBytes.orElse(1) < 1 || minReplicas.orElse(1) < 1) {
             throw new IllegalArgumentException("a limit must be 1 or more");
+        }
+        if (maxBytes.orElse(SEGMENT_BYTES_MIN) < SEGMENT_BYTES_MIN) {
+            throw new IllegalArgumentException(MAX_BYTES + " is " + Words.some(maxBytes.getAsLong(), "byte")
+                    + ", which is less than the smallest segment; a file takes a unit, as in 500GiB");
         }
     }
 

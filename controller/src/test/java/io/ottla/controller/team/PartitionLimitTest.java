@@ -68,7 +68,7 @@ final class PartitionLimitTest {
     void aTeamOverItsLimitCanShrinkAndChangeOtherThings() {
         teams.create("pay.a", 20, 1, Map.of());
         teams.create("pay.b", 2, 1, Map.of());
-        teams.declare("pay.", "\"maxPartitions\":10,\"maxBytes\":1,\"minReplicas\":3");
+        teams.declare("pay.", "\"maxPartitions\":10,\"maxBytes\":2000000,\"minReplicas\":3");
         assertThat(teams.useOf("pay.")
                         .excesses(Teams.in(teams.cluster.image()).byPrefix().get("pay.")))
                 .containsExactly("too many partitions", "2 topics of unbounded size", "2 topics with too few replicas");

@@ -68,6 +68,7 @@ final class TeamFilesTest {
         topicPrefix: b, maxPartition: 1      | did you mean maxPartitions?
         topicPrefix: b, maxPartitions: 0     | from 1 to
         topicPrefix: b, maxBytes: 5G         | such as 500000, 50MB or 1.5GiB
+        topicPrefix: b, maxBytes: 500        | maxBytes is 500 bytes, which is less than the smallest segment
         topicPrefix: b, maxBytes: -1         | from 1 on
         topicPrefix: a                       | the prefix 'a' is already declared in f, line 1
         """)
