@@ -38,7 +38,7 @@ public final class OwnCallers {
     /** @param clientId may be null */
     public static boolean include(String clientId) {
         return clientId != null
-                && (clientId.equals(RequestErrors.CONSOLE_CLIENT_ID)
+                && (RequestErrors.isOfConsoleOrCommand(clientId)
                         || BROKER.matcher(clientId).matches());
     }
 }

@@ -104,6 +104,7 @@ class AdmissionTest {
         "broker-2-fetcher-0,true",
         "broker-12-txn-marker-sender,true",
         "ottla-console,true",
+        "ottla-command,true",
         "ottla-mirror,false",
         "broker-2-orders,false",
         "consumer-1,false",

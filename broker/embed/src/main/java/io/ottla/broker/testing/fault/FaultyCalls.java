@@ -20,7 +20,8 @@ import java.util.regex.Pattern;
  */
 public record FaultyCalls(FaultBook book, Supplier<TopicsImage> topics, CompletableFuture<Void> end)
         implements HandlerCall {
-    private static final Pattern OWN_CLIENT_IDS = Pattern.compile("broker-[0-9]+|" + RequestErrors.CONSOLE_CLIENT_ID);
+    private static final Pattern OWN_CLIENT_IDS =
+            Pattern.compile("broker-[0-9]+|" + RequestErrors.CONSOLE_CLIENT_ID + "|" + RequestErrors.COMMAND_CLIENT_ID);
 
     @Override
     public <Q extends ApiMessage, R extends ApiMessage> void handle(

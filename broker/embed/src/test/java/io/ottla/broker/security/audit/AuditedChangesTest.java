@@ -128,7 +128,7 @@ class AuditedChangesTest {
 
         String created = "'topic-created','topic':'new','partitions':3,'replicas':2,'settings':{'retention.ms':'5'}";
         String deleted = "'topic-deleted','topic':'new'";
-        assertLines("ottla-console", created, deleted, created, deleted);
+        assertLines("ottla-command", created, deleted, created, deleted);
     }
 
     @Test

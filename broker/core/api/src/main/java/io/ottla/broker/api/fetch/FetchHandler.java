@@ -203,7 +203,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
 
     /** The console, the commands and the brokers' own look-ups share one client id. */
     private static boolean isApplication(RequestContext context) {
-        return !OwnCall.made(context) && !context.clientId().equals(RequestErrors.CONSOLE_CLIENT_ID);
+        return !OwnCall.made(context) && !RequestErrors.isOfConsoleOrCommand(context.clientId());
     }
 
     private static Set<Uuid> withWaiting(RequestContext context, FetchRequest request, Isolation isolation) {

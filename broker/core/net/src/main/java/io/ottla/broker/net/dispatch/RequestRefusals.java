@@ -22,7 +22,7 @@ import java.util.function.Function;
 /** Enters the errors of a response into the node's record of refusals. Any thread may call the methods. */
 public final class RequestRefusals {
     /** One response adds no more refusals, however many topics it names. */
-    private static final int PER_RESPONSE_MAX = 3;
+    public static final int PER_RESPONSE_MAX = 3;
 
     private RequestRefusals() {}
 
@@ -33,7 +33,7 @@ public final class RequestRefusals {
 
     /** Enters a refusal that a handler has worded. The console, Ottla's commands and other brokers are left out. */
     public static void add(RequestContext context, Refusal refusal) {
-        if (!context.clientId().equals(RequestErrors.CONSOLE_CLIENT_ID) && !OwnCallers.include(context.clientId())) {
+        if (!OwnCallers.include(context.clientId())) {
             context.refuse(refusal);
         }
     }
@@ -42,7 +42,7 @@ public final class RequestRefusals {
     public static void note(
             RequestContext context, ApiMessage request, ApiMessage response, Function<Uuid, String> topicNames) {
         // The console and Ottla's commands try what their user may do, and show the errors themselves.
-        if (context.clientId().equals(RequestErrors.CONSOLE_CLIENT_ID)) {
+        if (RequestErrors.isOfConsoleOrCommand(context.clientId())) {
             return;
         }
         // A replica of the metadata log has no broker's client id.

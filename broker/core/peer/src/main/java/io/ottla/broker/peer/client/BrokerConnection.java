@@ -53,7 +53,7 @@ public final class BrokerConnection implements OpenBroker {
 
     private final Socket socket;
     private final InputStream in;
-    private final LongAdder answerBytes;
+    private final Caller caller;
     private final Map<ApiKey, VersionRange> offered = new EnumMap<>(ApiKey.class);
     private int keptBytesMax = Integer.MAX_VALUE;
     private KnownRights rights = KnownRights.UNKNOWN;
@@ -64,22 +64,29 @@ public final class BrokerConnection implements OpenBroker {
         Socket around(Socket socket) throws IOException;
     }
 
-    private BrokerConnection(Socket socket, LongAdder answerBytes) throws IOException {
+    /** @param answerBytes counts the bytes that the broker sends */
+    private record Caller(String clientId, LongAdder answerBytes) {
+        static Caller command() {
+            return new Caller(RequestErrors.COMMAND_CLIENT_ID, new LongAdder());
+        }
+    }
+
+    private BrokerConnection(Socket socket, Caller caller) throws IOException {
         this.socket = socket;
-        this.answerBytes = answerBytes;
+        this.caller = caller;
         this.in = socket.getInputStream();
     }
 
-    /** Connects to a broker without TLS and logins. */
+    /** Connects a command to a broker without TLS and logins. */
     public static BrokerConnection plain(InetSocketAddress address, int answerTimeoutMs) throws IOException {
-        return open(address, socket -> socket, Optional.empty(), new LongAdder(), answerTimeoutMs);
+        return open(address, socket -> socket, Optional.empty(), Caller.command(), answerTimeoutMs);
     }
 
-    /** Connects to a broker of any cluster. */
+    /** Connects a command to a broker of any cluster. */
     public static BrokerConnection to(
             InetSocketAddress address, Encryption encryption, Optional<ClientLogin> login, int answerTimeoutMs)
             throws IOException {
-        return open(address, encryption, login, new LongAdder(), answerTimeoutMs);
+        return open(address, encryption, login, Caller.command(), answerTimeoutMs);
     }
 
     /** Connects to the console's own broker. */
@@ -101,8 +108,9 @@ public final class BrokerConnection implements OpenBroker {
     private static BrokerConnection asVisitor(
             ClusterClient.Home home, InetSocketAddress address, LongAdder answerBytes, int answerTimeoutMs)
             throws IOException {
+        Caller console = new Caller(RequestErrors.CONSOLE_CLIENT_ID, answerBytes);
         BrokerConnection connection =
-                open(address, encryption(home, address), Optional.empty(), answerBytes, answerTimeoutMs);
+                open(address, encryption(home, address), Optional.empty(), console, answerTimeoutMs);
         connection.rights = home.rights();
         Optional<ClientLogin> login = home.visitor().flatMap(Visitor::login);
         Optional<SSLSession> certificate = home.visitor().flatMap(Visitor::certificate);
@@ -126,12 +134,11 @@ public final class BrokerConnection implements OpenBroker {
         return rights;
     }
 
-    /** @param answerBytes counts the bytes that the broker sends */
     private static BrokerConnection open(
             InetSocketAddress address,
             Encryption encryption,
             Optional<ClientLogin> login,
-            LongAdder answerBytes,
+            Caller caller,
             int answerTimeoutMs)
             throws IOException {
         Socket socket = new Socket();
@@ -139,7 +146,7 @@ public final class BrokerConnection implements OpenBroker {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(answerTimeoutMs);
             socket.connect(address, CONNECT_TIMEOUT_MS);
-            BrokerConnection connection = new BrokerConnection(encryption.around(socket), answerBytes);
+            BrokerConnection connection = new BrokerConnection(encryption.around(socket), caller);
             connection.learnVersions();
             if (login.isPresent()) {
                 new Login(connection, false).run(login.get());
@@ -232,7 +239,7 @@ public final class BrokerConnection implements OpenBroker {
                 .requestApiKey(api.id())
                 .requestApiVersion((short) version)
                 .correlationId(CORRELATION_ID)
-                .clientId(RequestErrors.CONSOLE_CLIENT_ID);
+                .clientId(caller.clientId());
         EncodedMessage message =
                 Encoder.frame(header, HeaderVersions.request(api, version), request, version, ByteBuffer::allocate);
         ByteBuffer frame = message.bytes();
@@ -250,7 +257,7 @@ public final class BrokerConnection implements OpenBroker {
             throw new IOException("a broker's response to " + api.apiName() + " cannot have " + size + " bytes");
         }
         WireReader answer = ResponseReaders.of(read(size, api));
-        answerBytes.add(Integer.BYTES + (long) size);
+        caller.answerBytes().add(Integer.BYTES + (long) size);
         ResponseHeader.read(answer, HeaderVersions.response(api, version));
         return ApiMessages.readResponse(api.id(), answer, version);
     }
