@@ -4,6 +4,7 @@ import static io.ottla.broker.provision.Resources.AUTHORIZER;
 import static io.ottla.broker.provision.Resources.team;
 import static io.ottla.broker.provision.Resources.topic;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
@@ -25,6 +26,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -193,6 +195,28 @@ class TeamCommandsTest {
                 DECLARER.ask(brokers -> brokers.ask(BrokerCalls.ANY, request, MetadataResponse.class));
 
         assertThat(answer.topics().getFirst().errorCode()).isEqualTo(ErrorCode.POLICY_VIOLATION.code());
+    }
+
+    @Test
+    void statusNamesTheLimitThatRefusesAProducersTopic() {
+        try (Ottla node = Ottla.start(Settings.builder()
+                        .temporaryData()
+                        .listen("localhost", 0)
+                        .build());
+                var producer = new KafkaProducer<>(
+                        Map.of("bootstrap.servers", node.bootstrapServers(), "max.block.ms", "100"),
+                        new StringSerializer(),
+                        new StringSerializer())) {
+            DeclaringUser.at(node)
+                    .applyWith(0, team("web", "topicPrefix: web., maxPartitions: 2") + topic("web.a", "partitions: 2"));
+
+            assertThatThrownBy(() -> producer.partitionsFor("web.b")).isInstanceOf(KafkaException.class);
+
+            Await.until(() ->
+                    StatusRun.of(node.bootstrapServers(), "--json").output().contains("web.b"));
+            assertThat(StatusRun.of(node.bootstrapServers(), "--json").output())
+                    .contains("at most 2 partitions. The team has 2, and the change would add 1.");
+        }
     }
 
     @Test

@@ -153,9 +153,7 @@ public enum Cause {
     REST_REFUSED("the REST proxy does not accept its request", Cause.HTTP_REMEDY),
     CONSOLE_REFUSED("the console does not accept its request", Cause.HTTP_REMEDY),
     METRICS_REFUSED("the port of the metrics does not accept its request", Cause.HTTP_REMEDY),
-    POLICY(
-            "a policy or a limit of the cluster forbids its request",
-            "Remove the cause that the broker names. For a refused topic, 'ottla teams list' shows the limits of its team."),
+    POLICY("a policy or a limit of the cluster forbids its request", "Remove the cause that the broker names."),
     /** As in Kafka, some bad input gets this error too. So it does not count as {@link #BROKER_FAILED}. */
     SERVER_ERROR(
             "the broker cannot carry out its request",

@@ -4,8 +4,12 @@ import io.ottla.broker.net.dispatch.ApiHandler;
 import io.ottla.broker.net.dispatch.Parted;
 import io.ottla.broker.net.dispatch.Permit;
 import io.ottla.broker.net.dispatch.RequestContext;
+import io.ottla.broker.net.dispatch.RequestRefusals;
 import io.ottla.broker.net.dispatch.Responder;
+import io.ottla.broker.refusal.Cause;
+import io.ottla.broker.refusal.Refusal;
 import io.ottla.broker.security.audit.Actor;
+import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.api.ApiKey;
@@ -19,6 +23,7 @@ import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -72,16 +77,24 @@ final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataRespo
         if (missing.isEmpty()) {
             responder.send(answer(context, request, visible, Map.of()));
         } else {
-            autoCreation
-                    .orElseThrow()
-                    .create(
-                            missing,
-                            Actor.of(context),
-                            errors -> context.access()
-                                    .run(
-                                            () -> responder.send(answer(context, request, visible, errors)),
-                                            responder::fail));
+            autoCreation.orElseThrow().create(missing, Actor.of(context), errors -> {
+                notePolicyViolations(context, errors);
+                context.access().run(() -> responder.send(answer(context, request, visible, errors)), responder::fail);
+            });
         }
+    }
+
+    /** The response has only an error code, so the record of refusals gets the controller's reason from here. */
+    private static void notePolicyViolations(RequestContext context, Map<String, ApiError> creationErrors) {
+        creationErrors.entrySet().stream()
+                .filter(failed -> failed.getValue().code() == ErrorCode.POLICY_VIOLATION)
+                .sorted(Map.Entry.comparingByKey())
+                .limit(RequestRefusals.PER_RESPONSE_MAX)
+                .forEach(failed -> {
+                    var topic = new Refusal.Resource(ResourceKind.TOPIC, failed.getKey());
+                    String reason = Objects.requireNonNullElse(failed.getValue().message(), "");
+                    RequestRefusals.add(context, new Refusal(Cause.POLICY, Optional.of(topic), reason));
+                });
     }
 
     private VisibleTopics visible(RequestContext context, TopicSelection selection, boolean createsMissing) {

@@ -69,7 +69,8 @@ final class ErrorCauses {
             return Optional.of(Cause.ACL_MISSING);
         }
         if (error == ErrorCode.POLICY_VIOLATION) {
-            return Optional.of(Cause.POLICY);
+            // A response to Metadata has no room for the reason, so its handler records the refusal itself.
+            return api == ApiKey.METADATA ? Optional.empty() : Optional.of(Cause.POLICY);
         }
         if (error == ErrorCode.UNKNOWN_SERVER_ERROR) {
             return Optional.of(Cause.SERVER_ERROR);
