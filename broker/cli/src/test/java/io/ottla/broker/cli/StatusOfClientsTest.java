@@ -131,7 +131,7 @@ class StatusOfClientsTest {
             assertThat(StatusRun.until(0, "NOTE group-left-over", broker.bootstrapServers(), as("admin"), ANY_DISK))
                     .contains("Group it's late is 1 record behind, and has no members" + System.lineSeparator())
                     .contains("Transactions  1 open")
-                    .contains("ottla groups --delete '--group=it'\\''s late' --bootstrap-server "
+                    .contains("ottla groups --delete '--group=it'\\''s late' --force --bootstrap-server "
                             + broker.bootstrapServers() + " --command-config ");
             producer.abortTransaction();
         }

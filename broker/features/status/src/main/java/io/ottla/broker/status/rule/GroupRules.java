@@ -150,17 +150,20 @@ final class GroupRules {
                         + (group.isEmpty() ? ", and has no members" : ", by a minute or more"));
         if (group.isEmpty() && causes.of(group).isEmpty()) {
             return finding.because("Its consumers have stopped, or assign their partitions themselves.")
-                    .remedy(
-                            "Start them. Only if the group is abandoned, delete it with its offsets:",
-                            toolFor(group),
-                            "--delete",
-                            "--group=" + group.id(),
-                            CONNECTION);
+                    .remedy("Start them. Only if the group is abandoned, delete it with its offsets:", deletion(group));
         }
         var unknown = new LagCauses.Cause(
                 "The brokers show no cause.",
                 "Check in the consumers' logs if they fail or are too slow, and if producers stamp records with earlier times.");
         return explained(finding, group, unknown);
+    }
+
+    /** Only {@code ottla groups} guards a group's offsets. Kafka's other tools refuse {@code --force}. */
+    private static String[] deletion(Group group) {
+        String tool = toolFor(group);
+        return tool.equals("groups")
+                ? new String[] {tool, "--delete", "--group=" + group.id(), "--force", CONNECTION}
+                : new String[] {tool, "--delete", "--group=" + group.id(), CONNECTION};
     }
 
     private Finding uncommitted(Kind kind, Group group) {

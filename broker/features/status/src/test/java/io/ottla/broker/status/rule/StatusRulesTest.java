@@ -238,14 +238,15 @@ class StatusRulesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "classic, false, 1, true, GROUP_BEHIND, groups --describe",
-        "Share, true, 1000, true, GROUP_BEHIND, kafka-share-groups --delete",
-        "consumer, true, 999, true, GROUP_LEFT_OVER, groups --delete"
+        "classic, false, 1, true, GROUP_BEHIND, groups --describe --group=g",
+        "Share, true, 1000, true, GROUP_BEHIND, kafka-share-groups --delete --group=g",
+        "classic, true, 1000, true, GROUP_BEHIND, groups --delete --group=g --force",
+        "consumer, true, 999, true, GROUP_LEFT_OVER, groups --delete --group=g --force"
     })
     void aGroupGetsTheToolOfItsType(String type, boolean isEmpty, long lag, boolean isLate, Kind kind, String command) {
         facts.groups.add(new Group("g", type, isEmpty, lag, isLate));
 
-        assertThat(facts.command(kind)).isEqualTo("ottla " + command + " --group=g --at");
+        assertThat(facts.command(kind)).isEqualTo("ottla " + command + " --at");
     }
 
     @Test
