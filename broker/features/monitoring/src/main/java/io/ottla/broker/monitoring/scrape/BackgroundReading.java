@@ -38,6 +38,7 @@ final class BackgroundReading {
     private static final long REST_MAX_MS = 10_000;
 
     private final Work work;
+    private final long firstPatienceMs;
     private final Executor threads;
     private final LongSupplier clockMs;
     private final AtomicBoolean isRunning = new AtomicBoolean();
@@ -57,6 +58,12 @@ final class BackgroundReading {
     private record Result(List<Sample> samples, long atMs) {}
 
     BackgroundReading(Work work, Executor threads, LongSupplier clockMs) {
+        this(work, PATIENCE_MS, threads, clockMs);
+    }
+
+    /** @param firstPatienceMs how long a call waits that has no earlier values to return */
+    BackgroundReading(Work work, long firstPatienceMs, Executor threads, LongSupplier clockMs) {
+        this.firstPatienceMs = firstPatienceMs;
         this.work = work;
         this.threads = threads;
         this.clockMs = clockMs;
@@ -71,12 +78,17 @@ final class BackgroundReading {
         }
         Result result = complete;
         try {
-            result = latest.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+            result =
+                    latest.get(unlessOutdated(result).isEmpty() ? firstPatienceMs : PATIENCE_MS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException stillRunning) {
             LOG.debug("The metrics show earlier values");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        return unlessOutdated(result);
+    }
+
+    private List<Sample> unlessOutdated(Result result) {
         return clockMs.getAsLong() - result.atMs() < OUTDATED_MS ? result.samples() : List.of();
     }
 

@@ -8,11 +8,11 @@ import io.ottla.broker.status.lag.GroupLags;
 import io.ottla.broker.status.lag.OwnQueues;
 import io.ottla.broker.status.traffic.TrafficAccounts;
 import io.ottla.broker.status.watch.FindingCounts;
-import io.ottla.broker.status.wiring.FindingsPart;
 import io.ottla.controller.team.Teams;
 import io.ottla.storage.dirs.LogDir;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -24,6 +24,9 @@ import java.util.function.Supplier;
  * Any thread may read them.
  */
 public final class ScrapedValues implements AutoCloseable {
+    /** A page without findings would look like a healthy cluster. Prometheus waits 10 s for a page by default. */
+    private static final long FIRST_SURVEY_PATIENCE_MS = 4_000;
+
     private final int seriesMax;
     private final LongSupplier clockMs;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -65,8 +68,10 @@ public final class ScrapedValues implements AutoCloseable {
     }
 
     /** Adds the findings of {@code ottla status}. They are those of the whole cluster, on each broker. */
-    public void add(FindingsPart survey) {
-        add(_ -> survey.findings().map(ScrapedValues::samplesOf).orElse(List.of()));
+    public void addFindings(Supplier<Optional<FindingCounts>> survey) {
+        BackgroundReading.Work work =
+                _ -> survey.get().map(ScrapedValues::samplesOf).orElse(List.of());
+        readings.add(new BackgroundReading(work, FIRST_SURVEY_PATIENCE_MS, threads, clockMs));
     }
 
     static List<Sample> samplesOf(FindingCounts findings) {

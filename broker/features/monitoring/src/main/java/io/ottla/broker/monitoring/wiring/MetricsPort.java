@@ -81,7 +81,8 @@ final class MetricsPort implements BrokerPart {
             values.add(metadataDir);
         }
         broker.ifPresent(this::addValuesOf);
-        broker.flatMap(_ -> opened.parts().find(FindingsPart.class)).ifPresent(values::add);
+        broker.flatMap(_ -> opened.parts().find(FindingsPart.class))
+                .ifPresent(survey -> values.addFindings(survey::findings));
     }
 
     private void addValuesOf(Broker serving) {
