@@ -143,7 +143,7 @@ class Letters {
         ['Error', row => [foreignText(row.error), row.message && [h('br'), quiet(foreignText(row.message))]]],
         ['Source', row => foreignText(row.source)], ['Group', row => foreignText(row.group)],
         ['Waiting', row => whole.format(row.waiting), 'number'], ['Replayed', row => whole.format(row.replayed), 'number'],
-        ['Newest', row => this.placeLink(row.newest, time(row.newestTime))],
+        [`Newest, in ${TIME_ZONE}`, row => this.placeLink(row.newest, time(row.newestTime))],
         writes !== 'none' && ['Replay', row => row.waiting > 0 && h('button', { type: 'button', disabled: this.job !== null, onclick: () => this.choose(row) }, 'Choose')]
       ], errors.slice(0, CAUSES_MAX), causeOf, this.list.isComplete ? 'No letters' : ''),
       h('p', { class: 'none' }, errors.length > CAUSES_MAX && `And ${some(errors.length - CAUSES_MAX, 'more error')}. `,
@@ -157,7 +157,7 @@ class Letters {
     return h('form', { onsubmit: this.preview, oninput: this.dropPreview },
       input('Error contains', 'error'), input('Source topic', 'source'), input('Group or connector', 'group'),
       input('Condition', 'where', { placeholder: 'value.total > 100' }),
-      input('Since', 'since', { type: 'datetime-local' }), input('Before', 'until', { type: 'datetime-local' }),
+      input(`Since, in ${TIME_ZONE}`, 'since', { type: 'datetime-local' }), input(`Before, in ${TIME_ZONE}`, 'until', { type: 'datetime-local' }),
       input('Send to', 'to', { placeholder: 'the source' }),
       input('Letters a second', 'rate', { type: 'number', min: 1, placeholder: 'no limit' }),
       input('Replays of one record', 'maxReplays', { type: 'number', min: 1, placeholder: 3 }),
