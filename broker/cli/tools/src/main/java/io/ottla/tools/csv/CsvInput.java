@@ -13,11 +13,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** The rows of CSV as records. */
 public final class CsvInput implements Drafts {
     /** The character that DOS programs put at the end of a text. */
     private static final String END_OF_FILE = "\u001A";
+
+    /** Names with commas or semicolons between them. A blank after a comma is more likely prose. */
+    private static final Pattern TITLES =
+            Pattern.compile("\"?\\p{L}[\\p{L}\\d_ .-]*+\"?(?:[,;]\"?\\p{L}[\\p{L}\\d_ .-]*+\"?)++");
 
     private final InputStream in;
     private final Arguments options;
@@ -45,6 +50,18 @@ public final class CsvInput implements Drafts {
         this.beginsWithKey = beginsWithKey;
         this.doubts = doubts;
         this.warnings = warnings;
+    }
+
+    /** Tells if the first line may be titles, and the next line has as many cells. It serves only for a hint. */
+    public static boolean looksLikeCsv(String firstLine, String following) {
+        if (!TITLES.matcher(firstLine.strip()).matches()) {
+            return false;
+        }
+        char separator = firstLine.indexOf(';') < 0 ? ',' : ';';
+        return following
+                .lines()
+                .limit(1)
+                .anyMatch(row -> Separator.countIn(row, separator) == Separator.countIn(firstLine, separator));
     }
 
     /** @param key that of {@code --key}, which all records get. A user who types a title there means that column */

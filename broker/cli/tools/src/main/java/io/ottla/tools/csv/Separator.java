@@ -24,9 +24,7 @@ public final class Separator {
 
     /** Returns the usual separator that a row has most often outside of quotes. Empty if it has none. */
     static Optional<Character> shownBy(String row) {
-        String unquoted = row.replaceAll("\"[^\"]*+\"", "");
-        ToLongFunction<Character> count =
-                separator -> unquoted.chars().filter(each -> each == separator).count();
+        ToLongFunction<Character> count = separator -> countIn(row, separator);
         List<Character> ranked = USUAL.chars()
                 .mapToObj(each -> (char) each)
                 .sorted(Comparator.comparingLong(count).reversed())
@@ -37,6 +35,14 @@ public final class Separator {
                     + nameOf(ranked.get(1)) + "; name it by --separator");
         }
         return most > 0 ? Optional.of(ranked.getFirst()) : Optional.empty();
+    }
+
+    /** Counts a separator outside of quotes. */
+    static long countIn(String row, char separator) {
+        return row.replaceAll("\"[^\"]*+\"", "")
+                .chars()
+                .filter(each -> each == separator)
+                .count();
     }
 
     static String nameOf(char separator) {

@@ -116,6 +116,7 @@ final class CsvLayout implements Layout {
         }
         writeTitles(out);
         if (hasGivenColumns) {
+            addInOtherCase(cells);
             missedFields.removeIf(cells::containsKey);
         } else if (!columns.containsAll(cells.keySet())) {
             tellOfFlaw(record, Part.VALUE, "has a new field, which gets no column; name the columns by --columns");
@@ -126,6 +127,19 @@ final class CsvLayout implements Layout {
         }
         columns.forEach(column -> row.add(cells.get(column)));
         add(row, out);
+    }
+
+    /** As in {@code ottla write}, the case of a name counts only where it tells two fields or two columns apart. */
+    private void addInOtherCase(Map<String, String> cells) {
+        for (String column : columns) {
+            if (!cells.containsKey(column)) {
+                List<String> fields =
+                        cells.keySet().stream().filter(column::equalsIgnoreCase).toList();
+                if (fields.size() == 1 && !columns.contains(fields.getFirst())) {
+                    cells.put(column, cells.get(fields.getFirst()));
+                }
+            }
+        }
     }
 
     /** The first record that arrives later may still give the columns. */

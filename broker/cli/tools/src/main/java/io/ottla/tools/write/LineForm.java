@@ -5,6 +5,7 @@ import io.ottla.broker.text.option.Arguments;
 import io.ottla.broker.text.option.Option;
 import io.ottla.tools.command.AddedOptions;
 import io.ottla.tools.command.FailedException;
+import io.ottla.tools.csv.CsvInput;
 import io.ottla.tools.encode.Doubts;
 import io.ottla.tools.encode.Draft;
 import io.ottla.tools.encode.Input;
@@ -111,6 +112,10 @@ final class LineForm implements Input.Form {
             shape = guess(firstLine);
             if (shape == Shape.PLAIN && following.lines().anyMatch(LineForm::isPrinted)) {
                 throw new FailedException("it is no record, but records follow. " + REMEDY_FOR_MIXED_LINES);
+            }
+            if (shape == Shape.PLAIN && CsvInput.looksLikeCsv(firstLine, following)) {
+                warnings.accept("the first line looks like the titles of CSV, but each line is stored as one value."
+                        + " --csv makes each row a JSON object, and --plain ends this warning");
             }
         }
     }

@@ -33,10 +33,21 @@ class CsvOutputTest {
         assertThat(read("--latest", "--columns", "note,id").output())
                 .asString(UTF_8)
                 .isEqualTo("note,id\n\"\",1.50\n,2\n");
-        assertThat(read("--columns", "ID").warnings())
+        assertThat(read("--columns", "idd").warnings())
                 .singleElement()
                 .asString()
-                .contains("--columns: ID");
+                .contains("--columns: idd");
+    }
+
+    @Test
+    void theCaseOfAColumnCountsOnlyWhereItTellsTwoFieldsApart() {
+        logs.add(0, 1, null, "{\"Id\":1,\"n\":2,\"N\":3}");
+        logs.add(0, 2, null, "{\"ID\":4,\"id\":5,\"N\":6}");
+
+        Printed printed = read("--columns", "id,n,N");
+
+        assertThat(printed.output()).asString(UTF_8).isEqualTo("id,n,N\n1,2,3\n5,,6\n");
+        assertThat(printed.warnings()).isEmpty();
     }
 
     @ParameterizedTest

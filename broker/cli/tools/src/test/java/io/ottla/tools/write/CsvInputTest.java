@@ -150,4 +150,22 @@ class CsvInputTest {
                 .hasMessageContaining("line 3: the array is no valid JSON after 1 element");
         assertThatThrownBy(() -> write("[1]/2", "--array")).hasMessageContaining("line 2: it has JSON outside");
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " # ", quoteCharacter = '`', textBlock = """
+            id,full name/7,'Lee, Ann'/  # t       # true
+            'id';'total'/7;1,5/         # t       # true
+            id,name/7,Ann/              # --plain # false
+            id,name/                    # t       # false
+            id,name/7/                  # t       # false
+            Hello, Ann/Hello, Bob/      # t       # false
+            7,Ann/8,Bob/                # t       # false
+            {'a':1,'b':2}/{'a':3,'b':4}/ # t      # false
+            """)
+    void linesThatLookLikeCsvStayLinesAndGetAHint(String input, String option, boolean hasHint) {
+        String stored = write(input, option.equals("t") ? "" : option);
+
+        assertThat(stored).isEqualTo(input.replace('/', ' ').strip());
+        assertThat(warnings).hasSize(hasHint ? 1 : 0).allMatch(warning -> warning.contains("--csv"));
+    }
 }
