@@ -120,6 +120,15 @@ final class Bounds {
         return ranges;
     }
 
+    /** For each partition, the offsets from its end at the start of the read on. None if the selection has an end. */
+    Tail tail() {
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        if (!selection.hasEnd()) {
+            logs.forEach((partition, log) -> ends.put(partition, log.end()));
+        }
+        return new Tail(consumer, ends);
+    }
+
     /** Tells why the chosen offsets select less than the user may expect; empty if they are all there. */
     Optional<String> remarkOnOffsets() {
         long from = selection.offsets().from();

@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,8 +27,8 @@ import org.apache.kafka.common.TopicPartition;
  *   <li>If none has the key, all other records are searched.
  * </ol>
  *
- * <p>For {@code --latest}, only a later record in another partition can change the result. Those are searched too, if
- * they are few.
+ * <p>For {@code --latest}, only a later record in another partition can change the result. Those are searched too, so
+ * the result does not depend on the sample.
  */
 final class KeyLookup {
     /** With up to this many offsets in the average partition, a sample saves little. */
@@ -39,9 +38,6 @@ final class KeyLookup {
     private static final int OFFSETS_FOR_A_SAMPLED_ONE = 100;
     private static final int SAMPLED_RECORDS_MAX = 20_000;
     private static final int SPOT_RECORDS_MIN = 3;
-
-    /** The most that {@link #rivalsFrom} adds to a lookup, by the sizes of the sampled records. */
-    private static final long RIVAL_BYTES_MAX = 32 << 20;
 
     /** The sampled places of each partition. */
     private enum Spot {
@@ -60,7 +56,6 @@ final class KeyLookup {
     private final Set<byte[]> spellings = new TreeSet<>(Arrays::compare);
     private final Set<Integer> homes = new TreeSet<>();
     private final Map<TopicPartition, Range> found = new HashMap<>();
-    private final LongSummaryStatistics sampledBytes = new LongSummaryStatistics();
     private boolean hasSchemaInHeaders;
 
     /** Present if the key was found without a search of all partitions. */
@@ -128,10 +123,7 @@ final class KeyLookup {
         caveat.ifPresent(printer::warn);
     }
 
-    /**
-     * Returns the ranges of the other partitions that may have a record of the key from this time on. If they are too
-     * large, it warns, and returns none.
-     */
+    /** Returns the ranges of the unsearched partitions that may have a record of the key from this time on. */
     Map<TopicPartition, Range> rivalsFrom(long timestampMs, Bounds bounds) {
         if (caveat.isEmpty()) {
             return Map.of();
@@ -143,11 +135,7 @@ final class KeyLookup {
             rivals.replaceAll((partition, log) -> log.within(new Range(firsts.get(partition), Long.MAX_VALUE)));
             rivals.values().removeIf(Range::isEmpty);
         }
-        if (rivals.values().stream().mapToLong(Range::size).sum() * sampledBytes.getAverage() <= RIVAL_BYTES_MAX) {
-            return Map.copyOf(rivals);
-        }
-        tellOfCaveat();
-        return Map.of();
+        return Map.copyOf(rivals);
     }
 
     private void takeSample(Scan sampler, long records) {
@@ -173,7 +161,6 @@ final class KeyLookup {
     }
 
     private void note(ConsumerRecord<byte[], byte[]> record) {
-        sampledBytes.accept(Scan.heapBytesOf(record));
         if (record.key() != null) {
             sample.add(record.key(), record.partition());
             key.bytesBeside(record).ifPresent(spellings::add);

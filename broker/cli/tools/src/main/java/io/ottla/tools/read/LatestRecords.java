@@ -6,13 +6,13 @@ import io.ottla.tools.command.FailedException;
 import io.ottla.tools.registry.Part;
 import io.ottla.tools.scan.Range;
 import io.ottla.tools.scan.Scan;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -24,10 +24,19 @@ import org.apache.kafka.common.TopicPartition;
  *
  * <p>Records that fit into their part of the heap are passed on in the order of their keys. Otherwise only their places
  * are kept, and a second pass reads them.
+ *
+ * <p>Compaction may remove a record before the read reaches it. The key then has a later record, which may lie beyond
+ * the end at which the read was to stop. So both passes go on into the records that were written meanwhile.
  */
 final class LatestRecords implements Source {
     /** The heap of a key with its place, besides the key's bytes. */
     private static final int KEY_OVERHEAD_BYTES = 140;
+
+    /** Each round reads what was written during the round before, and so is usually much shorter. */
+    private static final int CATCH_UP_ROUNDS_MAX = 8;
+
+    /** A shorter round leaves no time for a record to be replaced, and for its segment to be closed and compacted. */
+    private static final Duration SAFE_ROUND_MAX = Duration.ofSeconds(1);
 
     /** A key's last record in one partition. */
     private static final class Place {
@@ -40,6 +49,9 @@ final class LatestRecords implements Source {
         private long timestampMs;
         private int valueHash;
         private boolean isTombstone;
+
+        /** True while the second pass has yet to meet the key. */
+        private boolean isDue;
 
         /** Null for a tombstone, and once the records have outgrown their room. */
         private ConsumerRecord<byte[], byte[]> record;
@@ -56,6 +68,7 @@ final class LatestRecords implements Source {
     private final Printer printer;
     private final long heapBytes;
     private final Map<String, Place> places = new HashMap<>();
+    private Tail tail;
     private String topic;
     private long keyBytes;
     private long heldBytes;
@@ -75,13 +88,17 @@ final class LatestRecords implements Source {
      * Call this once, before {@link #read}.
      *
      * @param rivals takes the newest timestamp that the ranges have, and returns further ranges to search
+     * @param afterRanges has the records that are written during the read
      */
-    LatestRecords find(Map<TopicPartition, Range> ranges, LongFunction<Map<TopicPartition, Range>> rivals) {
+    LatestRecords find(
+            Map<TopicPartition, Range> ranges, LongFunction<Map<TopicPartition, Range>> rivals, Tail afterRanges) {
+        tail = afterRanges;
         gather(ranges);
         gather(rivals.apply(places.values().stream()
                 .mapToLong(first -> newestOf(first).timestampMs)
                 .max()
                 .orElse(Long.MIN_VALUE)));
+        catchUp();
         long ties = places.values().stream().filter(LatestRecords::isTied).count();
         places.replaceAll((_, first) -> newestOf(first));
         int withDeleted = places.size();
@@ -99,7 +116,27 @@ final class LatestRecords implements Source {
         return this;
     }
 
-    private void gather(Map<TopicPartition, Range> ranges) {
+    /** Ends after a round without gaps. The markers of transactions are gaps too, so a busy topic may have no such round. */
+    private void catchUp() {
+        for (int round = 1; ; round++) {
+            long startNanos = System.nanoTime();
+            Map<TopicPartition, Range> added = tail.advance();
+            if (gather(added) == added.values().stream().mapToLong(Range::size).sum()) {
+                return;
+            }
+            if (round == CATCH_UP_ROUNDS_MAX) {
+                if (System.nanoTime() - startNanos > SAFE_ROUND_MAX.toNanos()) {
+                    printer.warnOfFlaw(
+                            "the read cannot keep up with the producers, so compaction may have hidden keys");
+                }
+                return;
+            }
+        }
+    }
+
+    /** Returns the number of records in the ranges. */
+    private long gather(Map<TopicPartition, Range> ranges) {
+        long searchedBefore = filter.searched();
         scan.read(ranges, record -> {
             // A condition must not pick an old value, so it applies only to the newest record.
             if (filter.isChosen(record)) {
@@ -107,6 +144,7 @@ final class LatestRecords implements Source {
             }
             return Scan.Next.RECORD;
         });
+        return filter.searched() - searchedBefore;
     }
 
     private void note(ConsumerRecord<byte[], byte[]> record) {
@@ -196,18 +234,36 @@ final class LatestRecords implements Source {
                     new Range(place.offset, place.offset + 1),
                     (one, other) -> new Range(Math.min(one.from(), other.from()), Math.max(one.end(), other.end())));
         }
-        AtomicLong missing = new AtomicLong(places.size());
-        boolean isAtEnd = scan.read(ranges, record -> {
-            Place place = record.key() == null ? null : places.get(nameOf(record));
-            if (place == null || place.partition != record.partition() || place.offset != record.offset()) {
-                return Scan.Next.RECORD;
+        places.values().forEach(place -> place.isDue = true);
+        Tail later = tail.copy();
+        for (int round = 0; round <= CATCH_UP_ROUNDS_MAX && !ranges.isEmpty(); round++) {
+            if (!scan.read(ranges, record -> passOnIfDue(record, visitor))) {
+                return false;
             }
-            missing.decrementAndGet();
-            return filter.hasContent(record) ? visitor.visit(record) : Scan.Next.RECORD;
-        });
-        if (isAtEnd && missing.get() > 0) {
-            printer.warnOfFlaw("keys that are left out, since their records were deleted during the read: " + missing);
+            ranges = dueKeys() == 0 ? Map.of() : later.advance();
         }
-        return isAtEnd;
+        if (dueKeys() > 0) {
+            printer.warnOfFlaw(
+                    "keys that are left out, since their records were deleted during the read: " + dueKeys());
+        }
+        return true;
+    }
+
+    private long dueKeys() {
+        return places.values().stream().filter(place -> place.isDue).count();
+    }
+
+    /** If compaction has removed a key's record since the first pass, the key's next record takes its place. */
+    private Scan.Next passOnIfDue(ConsumerRecord<byte[], byte[]> record, Scan.Visitor visitor) {
+        Place place = record.key() == null ? null : places.get(nameOf(record));
+        if (place == null
+                || !place.isDue
+                || place.partition != record.partition()
+                || record.offset() < place.offset
+                || !filter.isChosen(record)) {
+            return Scan.Next.RECORD;
+        }
+        place.isDue = false;
+        return record.value() != null && filter.hasContent(record) ? visitor.visit(record) : Scan.Next.RECORD;
     }
 }

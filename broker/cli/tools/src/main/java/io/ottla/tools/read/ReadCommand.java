@@ -64,6 +64,7 @@ public final class ReadCommand {
                 KafkaConsumer<byte[], byte[]> sampler = hasKey ? new KafkaConsumer<>(forSampling(settings)) : null;
                 Cluster cluster = Cluster.beside(settings)) {
             Optional.ofNullable(sampler).ifPresent(reading::sampleBy);
+            reading.tellCompactionBy(cluster::mayBeCompacted);
             isAtEnd = reading.readToEnds(consumer, partitions -> {
                 probe.dismiss();
                 ids.putAll(cluster.ids(selection.topics()));
@@ -74,7 +75,7 @@ public final class ReadCommand {
                     && options.has(ReadOptions.JSON)
                     && !options.has(ReadOptions.FOLLOW)
                     && !selection.stopsEarly()) {
-                DelayedTopics.check(cluster.admin(), selection, startMs);
+                DelayedTopics.check(cluster, selection, startMs);
             }
         }
         if (isAtEnd && options.has(ReadOptions.FOLLOW)) {

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -35,6 +36,7 @@ final class Reading {
     private final Map<String, Integer> partitionCounts = new HashMap<>();
     private Map<TopicPartition, Range> beyondEnds = Map.of();
     private Optional<Scan> sampler = Optional.empty();
+    private Predicate<String> mayBeCompacted = _ -> true;
     private long printed;
 
     Reading(Arguments options, Selection selection, Decoder decoder, Screen screen, Printer printer) {
@@ -87,6 +89,11 @@ final class Reading {
         sampler = Optional.of(new Scan(consumer, printer));
     }
 
+    /** @param check takes a topic's name. It is asked only about a topic with gaps in its offsets */
+    void tellCompactionBy(Predicate<String> check) {
+        mayBeCompacted = check;
+    }
+
     /**
      * Returns false if the count is reached.
      *
@@ -116,6 +123,7 @@ final class Reading {
             if (wantsMore || selection.last().isPresent()) {
                 bounds.remarkOnTransactions().ifPresent(acceptsOpenEnd ? printer::warn : printer::warnOfFlaw);
             }
+            checkFormerTable(scan);
             filter.flaws().forEach(printer::warnOfFlaw);
             filter.remark().ifPresent(printer::warn);
             if (printed > 0 && !layout.missedFields().isEmpty()) {
@@ -130,6 +138,18 @@ final class Reading {
         } finally {
             printer.showProgress(Optional.empty());
             printer.flush();
+        }
+    }
+
+    /** Compaction keeps the present value of each key, but not the value of a former time or offset. */
+    private void checkFormerTable(Scan scan) {
+        if (takesLatest
+                && selection.hasEnd()
+                && !selection.stopsEarly()
+                && scan.hasMetGap()
+                && mayBeCompacted.test(selection.topics().getFirst())) {
+            printer.warnOfFlaw("compaction may have removed values that were the newest at the chosen end;"
+                    + " --stop-early accepts the remaining records");
         }
     }
 
@@ -154,7 +174,8 @@ final class Reading {
                             ranges,
                             newestMs -> lookups.isEmpty()
                                     ? Map.of()
-                                    : lookups.getFirst().rivalsFrom(newestMs, bounds));
+                                    : lookups.getFirst().rivalsFrom(newestMs, bounds),
+                            bounds.tail());
         }
         lookups.forEach(KeyLookup::tellOfCaveat);
         if (selection.last().isPresent() && !ranges.isEmpty()) {

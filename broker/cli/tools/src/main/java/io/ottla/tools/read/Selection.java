@@ -121,6 +121,11 @@ record Selection(
         }
     }
 
+    /** True if the user has asked to leave out the records after a time or an offset. */
+    boolean hasEnd() {
+        return offsets.hasEnd() || times.hasEnd();
+    }
+
     /** Returns the chosen partitions of a topic that has this many. */
     List<TopicPartition> partitionsOf(String topic, int count) {
         return IntStream.range(0, count)

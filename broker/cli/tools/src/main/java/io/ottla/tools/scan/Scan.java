@@ -3,6 +3,7 @@ package io.ottla.tools.scan;
 import io.ottla.tools.command.FailedException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -51,6 +52,7 @@ public final class Scan {
 
     private long passed;
     private long total;
+    private boolean hasMetGap;
 
     public Scan(Consumer<byte[], byte[]> consumer, Observer observer) {
         this.consumer = consumer;
@@ -128,6 +130,8 @@ public final class Scan {
     }
 
     private boolean visit(ConsumerRecords<byte[], byte[]> records, Visitor visitor) {
+        records.nextOffsets()
+                .forEach((partition, next) -> noteGap(partition, records.records(partition), next.offset()));
         for (TopicPartition partition : records.partitions()) {
             long end = open.get(partition).end();
             for (ConsumerRecord<byte[], byte[]> record : records.records(partition)) {
@@ -144,6 +148,23 @@ public final class Scan {
         // The position also moves past the markers of transactions, aborted records and the gaps of compaction.
         records.nextOffsets().forEach((partition, next) -> advance(partition, next.offset()));
         return true;
+    }
+
+    private void noteGap(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> polled, long nextOffset) {
+        Range rest = open.get(partition);
+        if (rest != null && !hasMetGap) {
+            long count = nextOffset <= rest.end()
+                    ? polled.size()
+                    : polled.stream()
+                            .filter(record -> rest.contains(record.offset()))
+                            .count();
+            hasMetGap = count < Math.min(nextOffset, rest.end()) - rest.from();
+        }
+    }
+
+    /** True if any range so far had an offset without a record, as after compaction or a transaction. */
+    public boolean hasMetGap() {
+        return hasMetGap;
     }
 
     private void advance(TopicPartition partition, long offset) {

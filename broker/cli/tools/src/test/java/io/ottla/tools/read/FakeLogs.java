@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -71,6 +72,22 @@ public final class FakeLogs extends MockConsumer<byte[], byte[]> {
 
     void deleteAtFirstPoll(int partition, long beforeOffset) {
         beforePoll = () -> starts.put(new TopicPartition("t", partition), beforeOffset);
+    }
+
+    /** Runs a step once, when this many records are polled. */
+    void afterPolling(int records, Runnable step) {
+        beforePoll = () -> {
+            if (polled >= records) {
+                beforePoll = () -> {};
+                step.run();
+            }
+        };
+    }
+
+    /** Writes a record, and removes the former records of its key. */
+    void addAndCompact(int partition, long timestampMs, String key, String value) {
+        logs.get(partition).values().removeIf(record -> Arrays.equals(record.key(), key.getBytes(ISO_8859_1)));
+        add(partition, timestampMs, key, value);
     }
 
     void afterNextEnds(Runnable step) {

@@ -119,19 +119,18 @@ class KeyLookupTest {
     }
 
     @Test
-    void theLatestValueOfAnOldKeyInALargeTopicNeedsNoFullSearch() {
+    void aLaterValueInAnyPartitionOfALargeTopicIsTheLatest() {
         add(Partitioner.MURMUR2, PARTITIONS, "a");
         String large = "x".repeat(2_000);
         for (int count = 0; count < 24_000; count++) {
             String key = "key-" + count;
             logs.add(Partitioner.MURMUR2.partitionOf(key.getBytes(UTF_8), PARTITIONS), ++written, key, large);
+            if (count == 3_000) {
+                add(20, "a");
+            }
         }
 
-        Printed printed = read("--key", "a", "--latest");
-
-        assertThat(printed.output()).asString().isEqualTo("a\t1\n");
-        assertThat(printed.warnings()).singleElement().asString().contains("--all-partitions");
-        assertThat(logs.polled()).isLessThan(written / 8);
+        assertThat(values("--key", "a", "--latest")).containsExactly("a\t3003");
     }
 
     @Test

@@ -90,6 +90,60 @@ class LatestRecordsTest {
         assertThatThrownBy(() -> findInHeapOf(10_000)).hasMessageContaining("OTTLA_HEAP");
     }
 
+    @Test
+    void aKeyThatIsCompactedDuringTheReadHasItsNewValue() {
+        IntStream.range(0, 20).forEach(number -> logs.add(0, number, "busy", "same"));
+        logs.add(0, 20, "late", "old");
+        logs.afterPolling(1, () -> {
+            logs.addAndCompact(0, 21, "late", "new");
+            IntStream.range(0, 20).forEach(number -> logs.add(0, number, "busy", "same"));
+            logs.add(0, 22, "later", "old");
+            logs.afterPolling(21, () -> logs.addAndCompact(0, 23, "later", "new"));
+        });
+
+        assertThat(table()).isEqualTo("busy\tsame\nlate\tnew\nlater\tnew\n");
+    }
+
+    @Test
+    void aWantedKeyThatIsCompactedDuringItsSearchIsFound() {
+        IntStream.range(0, 20).forEach(number -> logs.add(0, number, "busy", "same"));
+        logs.add(0, 20, "late", "old");
+        logs.afterPolling(1, () -> logs.addAndCompact(0, 21, "late", "new"));
+
+        assertThat(table("--key", "late")).isEqualTo("late\tnew\n");
+    }
+
+    @Test
+    void aKeyThatIsCompactedBeforeTheSecondPassHasItsNewValue() {
+        IntStream.range(0, 300).forEach(number -> logs.add(0, number, "key-" + number % 100, " ".repeat(1_000)));
+        Source latest = findInHeapOf(100_000);
+        logs.addAndCompact(0, 300, "key-7", "new");
+        logs.addAndCompact(0, 301, "key-8", null);
+        logs.add(0, 302, "key-9", "too late");
+        List<Long> offsets = new ArrayList<>();
+
+        latest.read(record -> {
+            offsets.add(record.offset());
+            return Scan.Next.RECORD;
+        });
+
+        assertThat(offsets).hasSize(99).endsWith(299L, 300L);
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void aFormerTableFailsIfCompactionMayHaveRemovedItsValues() {
+        logs.add(0, 1, "a", "old");
+        logs.add(0, 2, "b", "kept");
+        logs.addAndCompact(0, 3, "a", "new");
+
+        assertThat(table("--offset", "0-1")).isEqualTo("b\tkept\nfailed");
+        assertThat(warnings).singleElement().asString().contains("compaction");
+        assertThat(table("--offset", "0-1", "--key", "a")).isEqualTo("failed");
+        assertThat(table("--offset", "0-1", "--stop-early")).isEqualTo("b\tkept\n");
+        assertThat(table()).isEqualTo("a\tnew\nb\tkept\n");
+    }
+
     private Source findInHeapOf(long bytes) {
         Arguments options = ReadOptions.parse(List.of("t"));
         Decoder decoder = new Decoder(null, false, warnings::add);
@@ -99,6 +153,9 @@ class LatestRecordsTest {
                 new ProgressBar(System.err, Terminal.NONE),
                 warnings::add);
         return new LatestRecords(new Scan(logs, printer), filter, decoder, printer, bytes)
-                .find(Map.of(new TopicPartition("t", 0), new Range(0, 300)), _ -> Map.of());
+                .find(
+                        Map.of(new TopicPartition("t", 0), new Range(0, 300)),
+                        _ -> Map.of(),
+                        new Tail(logs, Map.of(new TopicPartition("t", 0), 300L)));
     }
 }
