@@ -96,6 +96,7 @@ nav:
   - Internals:
       - Architecture: architecture.md
       - Inside a node: internals/node.md
+      - Files and tagged fields: internals/formats.md
       - Cluster: internals/cluster.md
       - Journal: internals/journal.md
       - Groups: internals/groups.md
@@ -108,7 +109,6 @@ nav:
       - Schema registry: internals/schemas.md
       - Security: internals/security.md
       - Console: internals/console.md
-      - Metrics: internals/metrics.md
       - Commands: internals/commands.md
       - Configuration: internals/configuration.md
       - Differences: internals/differences.md
