@@ -20,6 +20,8 @@ import io.ottla.wire.batch.RecordReader;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.AddOffsetsToTxnRequest;
+import io.ottla.wire.message.AddOffsetsToTxnResponse;
 import io.ottla.wire.message.AddPartitionsToTxnRequest;
 import io.ottla.wire.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopic;
 import io.ottla.wire.message.AddPartitionsToTxnResponse;
@@ -30,6 +32,8 @@ import io.ottla.wire.message.InitProducerIdRequest;
 import io.ottla.wire.message.InitProducerIdResponse;
 import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;
+import io.ottla.wire.message.TxnOffsetCommitRequest;
+import io.ottla.wire.message.TxnOffsetCommitResponse;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -137,6 +141,45 @@ record BinClient(SimulatedCommand command, boolean raisesEpoch) {
             var next = new GroupOffsets.Offset(log.partition(), log.topicId(), offset, "of " + groupId);
             return group(groupId).store(List.of(next)).partitions().getFirst().orThrow(Reply::reason);
         });
+    }
+
+    /** Commits an offset of partition 0 in the producer's transaction. */
+    void commitIn(Producer producer, String groupId, String topic, long offset)
+            throws IOException, InterruptedException {
+        if (!raisesEpoch) {
+            var addition = new AddOffsetsToTxnRequest()
+                    .transactionalId(producer.id())
+                    .producerId(producer.producerId())
+                    .producerEpoch(producer.epoch())
+                    .groupId(groupId);
+            ToIntFunction<AddOffsetsToTxnResponse> refusal = AddOffsetsToTxnResponse::errorCode;
+            ask(STATES, 0, ApiKey.ADD_OFFSETS_TO_TXN, 3, addition, refusal);
+        }
+        var partition = new TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition()
+                .committedOffset(offset)
+                .committedMetadata("of " + groupId);
+        var request = new TxnOffsetCommitRequest()
+                .transactionalId(producer.id())
+                .producerId(producer.producerId())
+                .producerEpoch(producer.epoch())
+                .groupId(groupId)
+                .topics(List.of(new TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic()
+                        .name(topic)
+                        .partitions(List.of(partition))));
+        ToIntFunction<TxnOffsetCommitResponse> error =
+                response -> response.topics().getFirst().partitions().getFirst().errorCode();
+        ask("__consumer_offsets", 0, ApiKey.TXN_OFFSET_COMMIT, raisesEpoch ? 5 : 4, request, error);
+    }
+
+    /** Appends a record with a key to partition 0. */
+    long writeKeyed(String topic, String key, String value) throws IOException, InterruptedException {
+        BatchBuilder batch = new BatchBuilder();
+        batch.append(command.nowMs(), Records.bytes(key), Records.bytes(value));
+        ToIntFunction<ProduceResponse> error = response ->
+                response.responses().getFirst().partitionResponses().getFirst().errorCode();
+        var request = Requests.produceRequest(-1, topic, 0, Records.records(batch));
+        ProduceResponse response = ask(topic, 0, ApiKey.PRODUCE, 11, request, error);
+        return response.responses().getFirst().partitionResponses().getFirst().baseOffset();
     }
 
     /** The group's offsets in a topic, by partition. Checks their metadata. */

@@ -74,6 +74,14 @@ final class BinnedTopic implements AutoCloseable {
         return cluster.metadata().image().topics().topic(name);
     }
 
+    void delete(String name) {
+        cluster.runUntil("the topic is deleted", 60_000, () -> {
+            cluster.operator().deleteTopic(name);
+            cluster.run(500);
+            return topic(name) == null;
+        });
+    }
+
     /** Starts a script, which runs while the cluster's time passes. Its result or its exception goes into the list. */
     <R> SimulatedCommand begin(Script<R> script, List<Object> result) {
         SimulatedCommand started = new SimulatedCommand(cluster, (command, out) -> {
@@ -141,6 +149,24 @@ final class BinnedTopic implements AutoCloseable {
             }
             return new Open(producer, places, value);
         });
+    }
+
+    /** Begins a transaction that commits an offset of the first group in partition 0. Returns the step that ends it. */
+    Runnable beginOffsetCommit(long offset, boolean commits) {
+        BinClient.Producer producer = run(client -> {
+            var started = client.startProducer("consumer-" + written++);
+            client.commitIn(started, GROUPS.getFirst(), NAME, offset);
+            return started;
+        });
+        return () -> {
+            run(client -> {
+                client.end(producer, commits);
+                return true;
+            });
+            if (commits) {
+                offsets.get(GROUPS.getFirst()).put(0, offset);
+            }
+        };
     }
 
     void end(Open open, boolean commits) {

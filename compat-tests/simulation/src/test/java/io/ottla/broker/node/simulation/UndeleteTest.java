@@ -26,18 +26,6 @@ import org.junit.jupiter.api.Test;
 class UndeleteTest {
     private static final String NAME = BinnedTopic.NAME;
 
-    private static void delete(BinnedTopic topic) {
-        delete(topic, NAME);
-    }
-
-    private static void delete(BinnedTopic topic, String name) {
-        topic.cluster.runUntil("the topic is deleted", 60_000, () -> {
-            topic.cluster.operator().deleteTopic(name);
-            topic.cluster.run(500);
-            return topic.topic(name) == null;
-        });
-    }
-
     /** Returns the notes of the undelete. */
     private static BinnedTopic.Script<List<String>> undeletion(BinnedTopic topic, String name) {
         return client -> topic.undeleteOf(client).run(topic.undeleteOf(client).plan(Wish.of(name)));
@@ -57,7 +45,7 @@ class UndeleteTest {
             topic.fill(10);
             topic.cluster.host(1).kill();
             topic.fill(10);
-            delete(topic);
+            topic.delete(NAME);
             topic.heal(NAME);
             restartOnly(topic, 1, 2);
 
@@ -83,7 +71,7 @@ class UndeleteTest {
                             List.of(new CreateTopics.NewTopic(NAME, -1, (short) -1, assignments, BinnedTopic.SETTINGS)),
                             false));
             topic.fill(10);
-            delete(topic);
+            topic.delete(NAME);
             restartOnly(topic, 1, 2);
 
             Plan plan = topic.plan();
@@ -109,7 +97,7 @@ class UndeleteTest {
                     .filter(each -> best.files().in(each).contains(each.resolve(NAME + "-0")))
                     .findFirst()
                     .orElseThrow();
-            delete(topic);
+            topic.delete(NAME);
             best.failDir(dir);
             topic.create("other", 4, Map.of());
             topic.cluster.run(3_000);
@@ -132,7 +120,7 @@ class UndeleteTest {
             topic.run(topic.deletionBefore(name, 0, 2));
             topic.cluster.operator().deleteTopic(name);
             topic.cluster.host(1).kill();
-            delete(topic, name);
+            topic.delete(name);
             topic.heal(name);
             topic.cluster.run(2_500);
 
@@ -181,7 +169,7 @@ class UndeleteTest {
         try (var topic = new BinnedTopic(5, "")) {
             topic.fill(20);
             int best = topic.topic(NAME).partition(0).replicas().get(0);
-            delete(topic);
+            topic.delete(NAME);
             Plan plan = topic.plan();
             topic.run(client -> {
                 client.insist(() -> Bins.of(client.command()));
@@ -201,11 +189,11 @@ class UndeleteTest {
     void copiesOutlastTheirTimeWhileAnUndeleteHoldsThem() {
         try (var topic = new BinnedTopic(6, "ottla.bin.retention.ms=5000")) {
             topic.fill(5);
-            delete(topic);
+            topic.delete(NAME);
             Plan plan = topic.plan();
             topic.run(client -> {
                 client.insist(() -> Bins.of(client.command()));
-                return new BinField(client.command(), 1).hold(plan.origin());
+                return new BinField(client.command(), 1).hold(plan.origin(), List.of());
             });
 
             topic.cluster.run(8_000);
@@ -219,7 +207,7 @@ class UndeleteTest {
         try (var topic = new BinnedTopic(3, "")) {
             topic.fill(5);
             BinnedTopic.Open open = topic.beginTransaction();
-            delete(topic);
+            topic.delete(NAME);
             List<Object> result = new ArrayList<>();
 
             SimulatedCommand command = topic.begin(topic.undeletion(), result);

@@ -61,4 +61,9 @@ public interface LogBin {
     default Optional<FoundPartition> adopt(TopicPartition name, ClusterView view) {
         return Optional.empty();
     }
+
+    /** True if an undelete counts on this broker's copy of a partition. Asked after {@link #adopt} has found no copy. */
+    default boolean isCountedOn(TopicPartition name, ClusterView view) {
+        return false;
+    }
 }

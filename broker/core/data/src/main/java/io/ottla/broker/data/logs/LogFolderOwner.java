@@ -1,5 +1,6 @@
 package io.ottla.broker.data.logs;
 
+import java.util.Optional;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Installation;
@@ -70,6 +71,7 @@ final class LogFolderOwner {
     private final Map<TopicPartition, CompleteSegments> completeSegments = new HashMap<>();
 
     private final SharedFolders sharedFolders;
+    private final VanishedCopies vanishedCopies;
     private final StartupRecovery recovery;
     private final Set<Path> unclosedDirs = new HashSet<>();
     /** The logs that may be in an offline data folder, if they are missing. Empty except during {@link #openAtStart}. */
@@ -97,6 +99,7 @@ final class LogFolderOwner {
         this.status = new FolderStatus(dirs, views, partitions, ledgers, offlineDirs, deleting.keySet());
         this.deletions = new DeletionSteps(dirs.disk(), partitions.jobs(), keeper, status::failed);
         this.sharedFolders = new SharedFolders(dirs, deleting::containsKey);
+        this.vanishedCopies = new VanishedCopies(views, status);
         this.checkpoints = new CheckpointWriter(dirs, keeper, status::failed);
         this.recovery = new StartupRecovery(dirs, views, partitions, threads, ledgers, new StartupRecovery.Owner() {
             @Override
@@ -321,10 +324,16 @@ final class LogFolderOwner {
     private void create(TopicPartition name, Uuid topicId, TopicSettings settings, ClusterView view) {
         while (!dirs.online().isEmpty()) {
             try {
-                bin.adopt(name, view)
-                        .ifPresentOrElse(
-                                adopted -> recovery.recoverAdopted(adopted, topicId, view),
-                                () -> createEmpty(name, topicId, settings, view));
+                Optional<FoundPartition> adopted = bin.adopt(name, view);
+                if (adopted.isPresent()) {
+                    recovery.recoverAdopted(adopted.get(), topicId, view);
+                } else if (vanishedCopies.postpones(name, topicId, bin)) {
+                    keeper.later(PAUSE_MS, () -> openIfStillThere(name, topicId));
+                    return;
+                } else {
+                    createEmpty(name, topicId, settings, view);
+                }
+                vanishedCopies.forget(topicId, name.partition());
                 status.replicaDirs().created(new ReplicaId(topicId, name.partition()));
                 status.reportFolder(topicId, name.partition());
                 return;
@@ -434,6 +443,7 @@ final class LogFolderOwner {
         whenClosed.run();
         completeSegments.remove(name);
         status.replicaDirs().deleted(topicId, name.partition());
+        vanishedCopies.forget(topicId, name.partition());
         discard(name, delayMs);
         ledgers.forget(topicId, name.partition());
         if (deleting.merge(name, -1, Integer::sum) > 0) {

@@ -72,7 +72,7 @@ public record BinQuestion(Bin bin, OffsetAnswers offsets, EndingAnswers endings,
                         (question.has("outline") ? bin.contents(_ -> false) : list(access)).toJson());
             case PURGE -> purge(question, access);
             case ERASE -> erase(question, access);
-            case INSPECT -> inspect(Origin.of(question), question.has("holds"), access);
+            case INSPECT -> inspect(question, access);
             case GROUP_COORDINATORS ->
                 CompletableFuture.completedFuture(offsets.coordination().toJson());
             case FIND_OFFSETS ->
@@ -104,10 +104,15 @@ public record BinQuestion(Bin bin, OffsetAnswers offsets, EndingAnswers endings,
         return bin.contents(visible::contains);
     }
 
-    private CompletableFuture<JsonObject> inspect(Origin origin, boolean holds, Access access) {
-        return access.may(Operation.READ, ResourceKind.TOPIC, origin.topic())
-                ? bin.inspect(origin, holds).thenApply(Inspection::toJson)
-                : refused("you lack the right Read on the topic " + origin.topic());
+    private CompletableFuture<JsonObject> inspect(JsonFields question, Access access) {
+        Origin origin = Origin.of(question);
+        if (!access.may(Operation.READ, ResourceKind.TOPIC, origin.topic())) {
+            return refused("you lack the right Read on the topic " + origin.topic());
+        }
+        CompletableFuture<Inspection> inspection = question.has("holds")
+                ? bin.hold(origin, Set.copyOf(question.objects("empty", each -> each.integer("partition"))))
+                : bin.inspect(origin);
+        return inspection.thenApply(Inspection::toJson);
     }
 
     private CompletableFuture<JsonObject> purge(JsonFields question, Access access) {

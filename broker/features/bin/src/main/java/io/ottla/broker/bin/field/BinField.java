@@ -76,9 +76,17 @@ public record BinField(BrokerCalls brokers, int brokerId) {
         ask(Ask.ERASE, question, Function.identity());
     }
 
-    /** Like {@link #inspect}. The broker then keeps the copies for an undelete, even if it needs their room. */
-    public Inspection hold(Origin origin) throws IOException {
-        return ask(Ask.INSPECT, origin.toJson().put("holds", true), Inspection::of);
+    /**
+     * Like {@link #inspect}. The broker then keeps the copies for an undelete, even if it needs their room. Empty if the
+     * broker has no bin.
+     *
+     * @param emptyPartitions those that the broker may lead without a copy
+     */
+    public Optional<Inspection> hold(Origin origin, Collection<Integer> emptyPartitions) throws IOException {
+        JsonObject question = origin.toJson()
+                .put("holds", true)
+                .put("empty", emptyPartitions, partition -> new JsonObject().put("partition", partition));
+        return askIfKnown(Ask.INSPECT, question, Inspection::of);
     }
 
     /** Also needs {@code Read} on the topic. */

@@ -97,6 +97,11 @@ public final class Bin implements LogBin, SegmentBin {
         return new Comeback(room.dirs(), shelf, intake).adopt(name, view);
     }
 
+    @Override
+    public boolean isCountedOn(TopicPartition name, ClusterView view) {
+        return new Comeback(room.dirs(), shelf, intake).isCountedOn(name, view);
+    }
+
     /**
      * After a lowering, the yardstick is the former retention. Otherwise only a client's DeleteRecords counts, and the
      * yardstick is half the retention, so that a follower's clock or lag does not make an ordinary deletion look early.
@@ -151,16 +156,15 @@ public final class Bin implements LogBin, SegmentBin {
                         .toList());
     }
 
-    /**
-     * Leaves out offline log directories. Their copies may be readable, but no topic can adopt them.
-     *
-     * @param holds true to {@linkplain Shelf#hold keep the copies} for an undelete that begins now
-     */
-    public CompletableFuture<Inspection> inspect(Origin origin, boolean holds) {
+    /** {@linkplain Shelf#hold Keeps the copies} for an undelete that begins now, and then inspects them. */
+    public CompletableFuture<Inspection> hold(Origin origin, Set<Integer> emptyPartitions) {
+        room.keeper().execute(() -> shelf.hold(origin, emptyPartitions));
+        return inspect(origin);
+    }
+
+    /** Leaves out offline log directories. Their copies may be readable, but no topic can adopt them. */
+    public CompletableFuture<Inspection> inspect(Origin origin) {
         return onKeeper(() -> {
-            if (holds) {
-                shelf.hold(origin);
-            }
             ClusterImage image = views.get().image();
             TopicImage live = image.topics().topic(origin.topicId());
             Optional<TopicFacts> facts = Optional.empty();

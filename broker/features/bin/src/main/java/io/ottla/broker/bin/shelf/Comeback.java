@@ -40,8 +40,7 @@ record Comeback(LogDirs dirs, Shelf shelf, Intake intake) {
             return Optional.empty();
         }
         TopicImage topic = view.image().topics().topic(name.topic());
-        boolean isBest = !keys.get().isPromoted()
-                && topic.partition(name.partition()).replicas().get(0) == view.nodeId();
+        boolean isBest = isBest(name, view);
         var key = new Shelf.Key(origin.get(), name.partition(), true);
         intake.force(key);
         for (LogDir dir : dirs.online()) {
@@ -61,6 +60,23 @@ record Comeback(LogDirs dirs, Shelf shelf, Intake intake) {
             }
         }
         return Optional.empty();
+    }
+
+    /** See {@link LogBin#isCountedOn}. Followers adopt no old records, so an empty leader cannot harm those copies. */
+    boolean isCountedOn(TopicPartition name, ClusterView view) {
+        return view.settingsOf(name.topic())
+                .mirror()
+                .flatMap(keys -> Origin.of(keys.source()))
+                .filter(origin -> origin.kind() == Kind.TOPIC && !shelf.beginsEmpty(origin, name.partition()))
+                .filter(_ -> isBest(name, view))
+                .isPresent();
+    }
+
+    /** True if a running undelete has chosen this broker to lead the partition. */
+    private static boolean isBest(TopicPartition name, ClusterView view) {
+        var partition = view.image().topics().partition(name.topic(), name.partition());
+        return view.settingsOf(name.topic()).isBeingRestored()
+                && partition.replicas().get(0) == view.nodeId();
     }
 
     private Optional<Shelf.Item> itemIn(LogDir dir, Shelf.Key key) {

@@ -53,7 +53,7 @@ final class Shelf {
             Comparator.comparingLong((Item item) -> item.holding().deletedMs()).thenComparing(Item::folder));
     private final Map<Path, Long> bytesByLogDir = new ConcurrentHashMap<>();
     private final AtomicBoolean isRoomWanted = new AtomicBoolean();
-    private final Map<Origin, Long> heldUntilMs = new HashMap<>();
+    private final Map<Origin, Hold> holds = new HashMap<>();
     private boolean isRoundDue;
 
     /** @param deletion that of a {@link KeptLog}; empty for the {@link KeptSegments} in an open log's folder */
@@ -68,6 +68,8 @@ final class Shelf {
     }
 
     record Key(Origin origin, int partition, boolean isLog) {}
+
+    private record Hold(long untilMs, Set<Integer> emptyPartitions) {}
 
     /** @param expiryMs the time by which things may be deleted. It stands still while the clock is in doubt */
     Shelf(LogBin.Room room, long retentionMs, LongSupplier expiryMs) {
@@ -111,22 +113,28 @@ final class Shelf {
     }
 
     /**
-     * Keeps the items of an origin beyond their time and their room, until an undelete has taken them. Without its copy, a
-     * leader would start with an empty log, and its followers would cut their own copies.
+     * Keeps the items of an origin beyond their time and their room, until an undelete has taken them.
+     *
+     * @param emptyPartitions those that this broker is to lead although no running broker has their records
      */
-    void hold(Origin origin) {
+    void hold(Origin origin, Set<Integer> emptyPartitions) {
         long nowMs = room.keeper().nowMs();
-        heldUntilMs.values().removeIf(untilMs -> untilMs <= nowMs);
-        heldUntilMs.put(origin, nowMs + HOLD_MS);
+        holds.values().removeIf(hold -> hold.untilMs() <= nowMs);
+        holds.put(origin, new Hold(nowMs + HOLD_MS, emptyPartitions));
     }
 
     void release(Origin origin) {
-        heldUntilMs.remove(origin);
+        holds.remove(origin);
+    }
+
+    /** True if the last undelete expects no records in this partition. A restart forgets that. */
+    boolean beginsEmpty(Origin origin, int partition) {
+        return holds.containsKey(origin) && holds.get(origin).emptyPartitions().contains(partition);
     }
 
     private boolean mayGo(Item item) {
-        return heldUntilMs.getOrDefault(item.holding().origin(), Long.MIN_VALUE)
-                <= room.keeper().nowMs();
+        Hold hold = holds.get(item.holding().origin());
+        return hold == null || hold.untilMs() <= room.keeper().nowMs();
     }
 
     /** Looks at the folder of an open log again. */

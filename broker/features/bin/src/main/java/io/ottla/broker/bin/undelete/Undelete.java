@@ -3,6 +3,7 @@ package io.ottla.broker.bin.undelete;
 import io.ottla.broker.api.topic.RestoreField;
 import io.ottla.broker.bin.field.BinField;
 import io.ottla.broker.bin.field.Copy;
+import io.ottla.broker.bin.field.Holding;
 import io.ottla.broker.bin.field.Offsets;
 import io.ottla.broker.bin.field.Origin;
 import io.ottla.broker.peer.client.BrokerCalls;
@@ -33,7 +34,8 @@ import java.util.stream.Collectors;
  *
  * <ol>
  *   <li>The groups get their offsets, before running consumers can find the topic.
- *   <li>The topic is created, closed to producers. Its brokers adopt the logs in their bins.
+ *   <li>The topic is created, closed to producers. Its brokers adopt the logs in their bins. If a chosen log has
+ *       vanished, the controller elects the best of the other logs.
  *   <li>The transactions that are open in these logs get their markers.
  *   <li>The topic opens, and the bins give up the copies that are left.
  * </ol>
@@ -87,16 +89,21 @@ public record Undelete(BrokerCalls brokers, ClientClock clock, RandomGenerator r
     /** Checks that the planned leaders still have their copies, and makes them keep these. */
     private void holdCopies(Plan plan) throws IOException {
         Map<Integer, List<Choice>> byLeader = plan.choices().stream()
-                .filter(choice -> choice.offsets().count() > 0)
                 .collect(Collectors.groupingBy(
                         choice -> choice.replicas().getFirst(), TreeMap::new, Collectors.toList()));
         for (var led : byLeader.entrySet()) {
+            List<Integer> empty = led.getValue().stream()
+                    .filter(choice -> choice.offsets().count() == 0)
+                    .map(Choice::partition)
+                    .toList();
             Map<Integer, Offsets> held = new BinField(brokers, led.getKey())
-                    .hold(plan.origin()).copies().stream()
+                    .hold(plan.origin(), empty).stream()
+                            .flatMap(inspection -> inspection.copies().stream())
                             .collect(Collectors.toMap(copy -> copy.partition().index(), Copy::offsets));
             for (Choice choice : led.getValue()) {
-                if (held.getOrDefault(choice.partition(), Offsets.NONE).end()
-                        < choice.offsets().end()) {
+                if (choice.offsets().count() > 0
+                        && held.getOrDefault(choice.partition(), Offsets.NONE).end()
+                                < choice.offsets().end()) {
                     throw new LastingException("broker " + led.getKey() + " has just given up its copy of partition "
                             + choice.partition() + ". Nothing was changed; repeat the undelete");
                 }
@@ -107,10 +114,12 @@ public record Undelete(BrokerCalls brokers, ClientClock clock, RandomGenerator r
     private List<String> finish(Plan plan, Map<Integer, Offsets> planned) throws IOException, InterruptedException {
         List<String> notes = new ArrayList<>();
         Map<Integer, Long> ends = ask(() -> logsOf(plan).commit(each(planned, Offsets::first)));
-        planned.forEach((partition, offsets) -> {
-            if (ends.get(partition) < offsets.end()) {
-                notes.add("partition " + partition + " ends at offset " + ends.get(partition) + " and not at "
-                        + offsets.end() + ", since the bin has lost records meanwhile");
+        Map<Integer, Long> expected = plan.isBegun() ? ask(() -> leftBehind(plan, ends)) : each(planned, Offsets::end);
+        new TreeMap<>(expected).forEach((partition, end) -> {
+            if (ends.get(partition) < end) {
+                notes.add("partition " + partition + " ends at offset " + ends.get(partition) + " and not at " + end
+                        + ", since a bin has lost records meanwhile. Repeat the undelete to get the copies that"
+                        + " 'ottla bin list' still shows");
             }
         });
         int unknown = ask(() -> {
@@ -128,6 +137,17 @@ public record Undelete(BrokerCalls brokers, ClientClock clock, RandomGenerator r
                 .removeIf(each -> ends.get(each.getKey()) < each.getValue().end());
         purgeCopies(plan.origin(), restored);
         return notes;
+    }
+
+    /** The plan of an interrupted undelete is gone. Returns the end of the bins' records for each partition that got none. */
+    private Map<Integer, Long> leftBehind(Plan plan, Map<Integer, Long> ends) throws IOException {
+        return Bins.of(brokers).contents().values().stream()
+                .flatMap(bin -> bin.holdings().stream())
+                .filter(holding -> holding.origin().equals(plan.origin())
+                        && holding.offsets().count() > 0
+                        && ends.getOrDefault(holding.partition(), -1L) == 0)
+                .collect(Collectors.toMap(
+                        Holding::partition, holding -> holding.offsets().end(), Math::max));
     }
 
     private RestoredLogs logsOf(Plan plan) throws IOException {
