@@ -36,6 +36,9 @@ final class SegmentInspection {
     private final FilePool files;
     private final Set<SegmentFileName> names;
     private final SegmentList list;
+    /** True if the folder was put together from bare {@code .log} files, as the bin does for an undelete of old records. */
+    private final boolean isAssembled;
+
     private final Set<Long> defective = new TreeSet<>();
 
     SegmentInspection(Disk disk, FoundLog folder, FilePool files) {
@@ -44,6 +47,9 @@ final class SegmentInspection {
         this.files = files;
         this.names = new HashSet<>(folder.files().names());
         this.list = folder.listCheck().list();
+        this.isAssembled = !request.cleanShutdown()
+                && !list.isStored()
+                && names.stream().allMatch(name -> name.kind() == Kind.LOG);
     }
 
     /** True if the segment's index files have to be rebuilt. */
@@ -164,10 +170,10 @@ final class SegmentInspection {
 
     /**
      * Notes that a segment's index files have to be rebuilt, and logs why. After a kill, defects after the recovery
-     * point are normal, so they are not logged.
+     * point are normal, so they are not logged. Neither are the indexes that a log has never had.
      */
     private void note(long baseOffset, String defect) {
-        boolean expected = !request.cleanShutdown() && baseOffset >= request.recoveryPoint();
+        boolean expected = isAssembled || (!request.cleanShutdown() && baseOffset >= request.recoveryPoint());
         if (defective.add(baseOffset) && !expected) {
             LOG.warn("Rebuilding the index files of segment {} of {}: {}", baseOffset, request.partition(), defect);
         }
