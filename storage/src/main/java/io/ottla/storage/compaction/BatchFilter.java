@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
 
 /**
  * Decides what stays of each batch of a log, from the first batch on. Owned by a {@link Compaction}.
  *
  * <ul>
+ *   <li>Deleted records that the bin needs stay. They lie before the log's start, so no reader sees them.
  *   <li>Records of aborted transactions are removed.
  *   <li>Any other record stays if it is the last one of its key.
  *   <li>A tombstone stays only until the delete horizon of its batch. Until then, slow readers can still see it. The
@@ -33,6 +35,7 @@ final class BatchFilter {
     private final OffsetMap keys;
     private final CleanedTransactions transactions;
     private final LastRecords lastRecords;
+    private final LongPredicate isBinned;
     private Limits limits;
     private final CompactionCount count;
     /**
@@ -80,11 +83,13 @@ final class BatchFilter {
             OffsetMap keys,
             CleanedTransactions transactions,
             LastRecords lastRecords,
+            LongPredicate isBinned,
             Limits limits,
             CompactionCount count) {
         this.keys = keys;
         this.transactions = transactions;
         this.lastRecords = lastRecords;
+        this.isBinned = isBinned;
         this.limits = limits;
         this.count = count;
     }
@@ -120,6 +125,11 @@ final class BatchFilter {
         CleanedTransactions.Marker marker = transactions.marker(batch, typeOf(batch));
         marker.stillAborted().ifPresent(stillAborted::add);
         OptionalLong horizonMs = batch.deleteHorizonMs();
+        if (isBinned.test(batch.baseOffset())) {
+            count.read(batch.recordCount());
+            count.kept(batch.recordCount());
+            return new Verdict.Kept();
+        }
         boolean discard = marker.mayGo() && isExpired(batch);
         count.read(batch.recordCount());
         if (discard && batch.recordCount() > 0) {
@@ -141,10 +151,11 @@ final class BatchFilter {
 
     private Verdict filterRecords(RecordBatch batch) {
         count.read(batch.recordCount());
-        if (transactions.noteRecords(batch)) {
+        boolean isWhollyBinned = isBinned.test(batch.baseOffset()) && isBinned.test(batch.lastOffset());
+        if (transactions.noteRecords(batch) && !isWhollyBinned) {
             return withoutRecords(batch);
         }
-        if (batch.baseOffset() >= limits.mappedOffset()) {
+        if (isWhollyBinned || batch.baseOffset() >= limits.mappedOffset()) {
             count.kept(batch.recordCount());
             return new Verdict.Kept();
         }
@@ -202,7 +213,7 @@ final class BatchFilter {
     }
 
     private boolean stays(RecordBatch batch, LoggedRecords record) {
-        if (record.offset() >= limits.mappedOffset()) {
+        if (record.offset() >= limits.mappedOffset() || isBinned.test(record.offset())) {
             return true;
         }
         if (!record.hasKey()) {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -64,6 +65,7 @@ public final class Compaction {
      * The part of a log to compact.
      *
      * @param segments the segments before {@link DirtyRange#firstUncleanableOffset}, oldest first
+     * @param isBinned true for the offsets of deleted records that stay, since the bin needs them
      * @param highWatermark the end of the log's committed records
      * @param withAborts the segments of the whole log that have a transaction index
      * @param nowMs the time from which new delete horizons count
@@ -76,6 +78,7 @@ public final class Compaction {
             List<SegmentFacts> segments,
             DirtyRange range,
             long logStartOffset,
+            LongPredicate isBinned,
             long highWatermark,
             List<SegmentFacts> withAborts,
             LastRecords lastRecords,
@@ -215,6 +218,7 @@ public final class Compaction {
                 keys,
                 aborted.transactions(),
                 plan.lastRecords(),
+                plan.isBinned(),
                 new BatchFilter.Limits(
                         mappedOffset,
                         plan.highWatermark(),

@@ -197,16 +197,6 @@ class BinCommandsTest {
         assertThat(ADMIN.run(1, "bin purge hollow")).contains("any records of the topic hollow");
     }
 
-    @Test
-    void anUndeleteOfOldRecordsWarnsOfCompaction() {
-        fill("keyless", 2, "");
-        ADMIN.run(0, "topics empty keyless --force");
-        ADMIN.run(0, "topics alter keyless cleanup.policy=compact,delete --force");
-        awaitBin(list -> list.contains("keyless"));
-
-        assertThat(ADMIN.run(0, "topics undelete keyless --dry-run --force")).contains("a compaction may have removed");
-    }
-
     /** A log that was never flushed has no file of its leader epochs. */
     @Test
     void aLargeLogInTheBinNeedsNoRecovery() {

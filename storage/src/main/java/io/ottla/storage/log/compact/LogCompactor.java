@@ -5,6 +5,7 @@ import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.compaction.LastRecords;
 import io.ottla.storage.compaction.TombstoneHold;
 import io.ottla.storage.disk.ShortageException;
+import io.ottla.storage.log.BinnedSegment;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.flush.LogFlusher;
 import io.ottla.storage.log.read.LogReader;
@@ -21,6 +22,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -247,7 +249,8 @@ public final class LogCompactor {
     }
 
     private CompactionTask createTask(
-            DirtyRange range, Compaction.Tools tools, LongSupplier roomBytes, long nowMs, long expiryMs) {
+            DirtyRange range, Compaction.Tools tools, LongSupplier roomBytes, long nowMs, long expiryMs)
+            throws IOException {
         List<LogSegment> all = segments.view();
         List<SegmentFacts> facts = all.stream().map(LogSegment::facts).toList();
         List<LogSegment> cleanable = all.subList(0, segments.floor(range.firstUncleanableOffset() - 1) + 1);
@@ -256,6 +259,7 @@ public final class LogCompactor {
                 facts.subList(0, cleanable.size()),
                 range,
                 offsets.logStartOffset(),
+                binnedOffsets(),
                 offsets.highWatermark(),
                 facts.stream().filter(segment -> segment.abortedEntries() > 0).toList(),
                 new LastRecords(log.producers().snapshot()),
@@ -275,6 +279,21 @@ public final class LogCompactor {
         running = new CompactionTask(
                 log.folder().logDir(), log.folder().partition().toString(), compaction, cleanable);
         return running;
+    }
+
+    /** The deleted records in the log's segments that the bin has, or has yet to judge. A purge ends their protection. */
+    private LongPredicate binnedOffsets() throws IOException {
+        long startOffset = offsets.logStartOffset();
+        long baseOffset = segments.first().baseOffset();
+        if (log.environment().bin().isEmpty() || startOffset <= baseOffset) {
+            return _ -> false;
+        }
+        long firstOffset = log.folder().disk().list(log.folder().path()).stream()
+                .flatMap(name -> BinnedSegment.parse(name).stream())
+                .filter(file -> !file.isTrace() && file.endOffset() > baseOffset)
+                .mapToLong(BinnedSegment::firstOffset)
+                .reduce(offsets.settledStartOffset(), Math::min);
+        return offset -> offset >= firstOffset && offset < startOffset;
     }
 
     /** Applies the result of a step. Returns true if the task has another step. */

@@ -1,16 +1,23 @@
 package io.ottla.broker.node.simulation;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.bin.field.Kind;
+import io.ottla.broker.bin.undelete.Bins;
 import io.ottla.broker.bin.undelete.Erasure;
+import io.ottla.broker.bin.undelete.Wish;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.broker.peer.client.Topics;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -87,6 +94,73 @@ class BinIntakeTest {
             assertThat(topic.cluster.metadata().image().configs().ofTopic(RESTORED))
                     .containsEntry("retention.ms", "-1");
             assertThat(topic.entries()).isEmpty();
+        }
+    }
+
+    @Test
+    void aCompactionLeavesBinnedRecordsInASharedSegment() {
+        try (var topic = new BinnedTopic(9, "")) {
+            String name = deleteTwoKeysAndCompact(topic, () -> {});
+
+            List<String> notes = topic.run(client ->
+                    topic.undeleteOf(client).run(topic.undeleteOf(client).plan(Wish.of(name))));
+
+            SortedMap<Long, String> restored = topic.run(client -> client.readCommitted(name + "-restored", 0));
+            assertThat(restored).isEqualTo(Map.of(0L, "old-a", 1L, "old-b"));
+            assertThat(notes).isEmpty();
+        }
+    }
+
+    @Test
+    void aCompactionRemovesPurgedRecordsFromASharedSegment() {
+        try (var topic = new BinnedTopic(9, "")) {
+            String name = deleteTwoKeysAndCompact(
+                    topic,
+                    () -> topic.run(client -> {
+                        Bins bins = Bins.of(client.command());
+                        bins.purge(List.of(bins.entries().getFirst().origin()));
+                        return true;
+                    }));
+
+            StoredFiles files = topic.cluster.host(1).files();
+            Path log = topic.cluster.plan().logDirs().getFirst().resolve(name + "-0");
+            assertThat(new String(files.copyOf(files.segmentsIn(log).getFirst()), ISO_8859_1))
+                    .doesNotContain("old-");
+        }
+    }
+
+    /** Deletes two of the three records of a segment, and then replaces the values of all three. Returns the topic. */
+    private static String deleteTwoKeysAndCompact(BinnedTopic topic, Runnable afterDeletion) {
+        String name = NAME + "-compacted";
+        Map<String, String> settings = new TreeMap<>(BinnedTopic.SETTINGS);
+        settings.putAll(Map.of("cleanup.policy", "compact,delete", "min.cleanable.dirty.ratio", "0"));
+        topic.create(name, 1, settings);
+        List<String> keys = List.of("a", "b", "c");
+        keys.forEach(key -> topic.run(client -> client.writeKeyed(name, key, "old-" + key)));
+        topic.run(topic.deletionBefore(name, 0, 2));
+        topic.cluster.run(2_500);
+        afterDeletion.run();
+        for (int round = 0; round < 4; round++) {
+            keys.forEach(key -> topic.run(client -> client.writeKeyed(name, key, "-".repeat(300))));
+        }
+        topic.cluster.run(10_000);
+        SortedMap<Long, String> live = topic.run(client -> client.readCommitted(name, 0));
+        assertThat(live).doesNotContainKey(2L);
+        return name;
+    }
+
+    @Test
+    void anUndeleteOfOldRecordsLogsNoWarning() {
+        try (var topic = new BinnedTopic(10, "")) {
+            topic.fill(30);
+            List<Long> ends = List.of(topic.offset(0, PartitionReads.LATEST), topic.offset(1, PartitionReads.LATEST));
+            IntStream.range(0, 2).forEach(index -> topic.run(topic.deletionBefore(NAME, index, ends.get(index))));
+            topic.cluster.run(2_500);
+            List<String> warnings = topic.cluster.log().collectWarnings();
+
+            topic.checkWhole(topic.run(topic.undeletion()));
+
+            assertThat(warnings).isEmpty();
         }
     }
 

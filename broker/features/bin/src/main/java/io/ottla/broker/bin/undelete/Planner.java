@@ -74,7 +74,7 @@ record Planner(Bins bins, Wish wish) {
                 settingsOf(entry.origin().kind(), topic),
                 choices,
                 new GroupReturn(bins).find(entry.origin()),
-                new Plan.Remarks(lossesOf(topic, choices), notesOf(entry.origin(), topic, name)));
+                new Plan.Remarks(lossesOf(topic, choices), notesOf(entry.origin(), name)));
     }
 
     /** The brokers have taken the logs from their bins by now, so only the topic's keys tell of the undelete. */
@@ -177,15 +177,12 @@ record Planner(Bins bins, Wish wish) {
         return losses;
     }
 
-    private List<String> notesOf(Origin origin, TopicFacts topic, String name) throws IOException {
+    private List<String> notesOf(Origin origin, String name) throws IOException {
         List<String> notes = new ArrayList<>(bins.gaps());
         if (origin.kind() == Kind.OLD_RECORDS) {
             notes.add(
                     "the topic " + origin.topic()
                             + " stays as it is. If its retention was the mistake, correct that now, since it still deletes new records");
-            if (topic.settings().getOrDefault("cleanup.policy", "").contains("compact")) {
-                notes.add("a compaction may have removed the newest of these records");
-            }
             if (!wish.settings().containsKey("retention.ms") && !wish.settings().containsKey("retention.bytes")) {
                 notes.add(name + " keeps its records until you delete it, or give it a retention");
             }
