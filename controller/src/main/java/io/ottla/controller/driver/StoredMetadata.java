@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 
 /** Reads the metadata that a node has stored. Its last records may be uncommitted. Changes nothing. */
@@ -41,10 +41,10 @@ public final class StoredMetadata {
         try {
             // The log repeats the records of a snapshot at offset 0.
             if (snapshotEndOffset > 0) {
-                new CheckpointFiles(disk).read(files.getFirst(), new Replay(builder::apply, 0));
+                new CheckpointFiles(disk).read(files.getFirst(), Replay.into(builder, 0));
             }
             new MetadataFiles(disk, files.subList(snapshot.isPresent() ? 1 : 0, files.size()))
-                    .visit(new Replay(builder::apply, snapshotEndOffset));
+                    .visit(Replay.into(builder, snapshotEndOffset));
         } catch (InvalidRecordException contradiction) {
             throw new IOException(folder.log() + " is damaged: " + contradiction.getMessage(), contradiction);
         }
@@ -57,43 +57,79 @@ public final class StoredMetadata {
      */
     public static Map<Uuid, ClusterImage> beforeDeletion(Disk disk, Path dataFolder, Set<Uuid> topicIds)
             throws IOException {
-        List<Path> files =
-                MetadataFiles.in(disk, new MetadataFolder(dataFolder)).paths();
-        Map<Boolean, List<Path>> byKind = files.stream().collect(Collectors.partitioningBy(StoredMetadata::isSnapshot));
+        Map<Boolean, List<Path>> byKind = filesByKind(disk, dataFolder);
         Map<Uuid, ClusterImage> images = new HashMap<>();
+        DeletionVisitor keeping = (topicId, _, before) -> {
+            if (topicIds.contains(topicId)) {
+                images.putIfAbsent(topicId, before.image());
+            }
+        };
         // An older snapshot is of use only if a topic was deleted before the newer one.
         for (Path snapshot : byKind.get(true).reversed()) {
             if (images.size() < topicIds.size()) {
-                findDeletions(disk, Optional.of(snapshot), byKind.get(false), topicIds, images);
+                findDeletions(disk, Optional.of(snapshot), byKind.get(false), keeping);
             }
         }
         if (images.size() < topicIds.size()) {
-            findDeletions(disk, Optional.empty(), byKind.get(false), topicIds, images);
+            findDeletions(disk, Optional.empty(), byKind.get(false), keeping);
         }
         return images;
+    }
+
+    /**
+     * Finds the last settings of each topic whose deletion is still in the metadata log. Reads the whole log.
+     *
+     * @param committedOffset later deletions are left out
+     */
+    public static Map<Uuid, Map<String, String>> settingsOfDeleted(Disk disk, Path dataFolder, long committedOffset)
+            throws IOException {
+        Map<Boolean, List<Path>> byKind = filesByKind(disk, dataFolder);
+        Map<Uuid, Map<String, String>> settings = new HashMap<>();
+        DeletionVisitor keeping = (topicId, offset, before) -> {
+            if (offset <= committedOffset && !settings.containsKey(topicId)) {
+                ClusterImage image = before.image();
+                Optional.ofNullable(image.topics().topic(topicId))
+                        .ifPresent(
+                                topic -> settings.put(topicId, image.configs().ofTopic(topic.name())));
+            }
+        };
+        for (Path snapshot : byKind.get(true).reversed()) {
+            findDeletions(disk, Optional.of(snapshot), byKind.get(false), keeping);
+        }
+        findDeletions(disk, Optional.empty(), byKind.get(false), keeping);
+        return settings;
+    }
+
+    private interface DeletionVisitor {
+        void visit(Uuid topicId, long offset, ImageBuilder before);
+    }
+
+    /** The snapshots are listed under true, and the log's segments under false. */
+    private static Map<Boolean, List<Path>> filesByKind(Disk disk, Path dataFolder) throws IOException {
+        return MetadataFiles.in(disk, new MetadataFolder(dataFolder)).paths().stream()
+                .collect(Collectors.partitioningBy(StoredMetadata::isSnapshot));
     }
 
     private static boolean isSnapshot(Path file) {
         return MetadataFolder.snapshotOf(file.getFileName().toString()).isPresent();
     }
 
-    private static void findDeletions(
-            Disk disk, Optional<Path> snapshot, List<Path> log, Set<Uuid> topicIds, Map<Uuid, ClusterImage> images)
+    private static void findDeletions(Disk disk, Optional<Path> snapshot, List<Path> log, DeletionVisitor visitor)
             throws IOException {
         ImageBuilder builder = new ImageBuilder(ClusterImage.empty(""));
         long endOffset = snapshot.flatMap(
                         file -> MetadataFolder.snapshotOf(file.getFileName().toString()))
                 .map(OffsetAndEpoch::offset)
                 .orElse(0L);
-        Consumer<ApiMessage> applying = record -> {
-            if (record instanceof RemoveTopicRecord removal && topicIds.contains(removal.topicId())) {
-                images.putIfAbsent(removal.topicId(), builder.image());
+        ObjLongConsumer<ApiMessage> applying = (record, offset) -> {
+            if (record instanceof RemoveTopicRecord removal) {
+                visitor.visit(removal.topicId(), offset, builder);
             }
             builder.apply(record);
         };
         try {
             if (endOffset > 0) {
-                new MetadataFiles(disk, List.of(snapshot.orElseThrow())).visit(new Replay(builder::apply, 0));
+                new MetadataFiles(disk, List.of(snapshot.orElseThrow())).visit(Replay.into(builder, 0));
             }
             new MetadataFiles(disk, log).visit(new Replay(applying, endOffset));
         } catch (InvalidRecordException gap) {
@@ -101,7 +137,11 @@ public final class StoredMetadata {
         }
     }
 
-    private record Replay(Consumer<ApiMessage> records, long fromOffset) implements MetadataVisitor {
+    private record Replay(ObjLongConsumer<ApiMessage> records, long fromOffset) implements MetadataVisitor {
+        static Replay into(ImageBuilder builder, long fromOffset) {
+            return new Replay((record, _) -> builder.apply(record), fromOffset);
+        }
+
         @Override
         public void control(ControlType type, ByteBuffer value, long offset) {
             // The image has nothing of control records.
@@ -110,7 +150,7 @@ public final class StoredMetadata {
         @Override
         public void record(VersionedRecord record, long offset) {
             if (offset >= fromOffset) {
-                records.accept(record.message());
+                records.accept(record.message(), offset);
             }
         }
 

@@ -48,6 +48,7 @@ public final class Bin implements LogBin, SegmentBin {
     private final Shelf shelf;
     private final Intake intake;
     private final Retentions retentions;
+    private final MissedErasures erasures;
 
     /** The folders that {@link #finishDeletions} has passed on. Owned by the keeper's thread. */
     private final Set<Path> hurried = new HashSet<>();
@@ -58,7 +59,8 @@ public final class Bin implements LogBin, SegmentBin {
         this.views = views;
         this.retentionMs = retentionMs;
         this.shelf = new Shelf(room, retentionMs, expiryMs);
-        this.intake = new Intake(room, shelf);
+        this.erasures = new MissedErasures(room, shelf);
+        this.intake = new Intake(room, shelf, erasures);
         this.retentions = new Retentions(room, retentionMs);
     }
 
@@ -70,6 +72,7 @@ public final class Bin implements LogBin, SegmentBin {
     @Override
     public void follow(ClusterView before, ClusterView after, ImageDelta delta) {
         retentions.follow(before, after, delta);
+        erasures.follow(before, after, delta);
     }
 
     /** Call this before the log directories are closed. */

@@ -43,6 +43,7 @@ final class Intake {
     private final LogBin.Room room;
     private final Disk disk;
     private final Shelf shelf;
+    private final MissedErasures erasures;
 
     /** The logs that are not yet on disk, with the arguments for {@link KeptLog#force}. */
     private final SequencedMap<Shelf.Key, CompleteSegments> unforced = new LinkedHashMap<>();
@@ -52,10 +53,11 @@ final class Intake {
     /** The origin of the segments in each open log's folder. */
     private final Map<TopicPartition, Origin> withSegments = new HashMap<>();
 
-    Intake(LogBin.Room room, Shelf shelf) {
+    Intake(LogBin.Room room, Shelf shelf, MissedErasures erasures) {
         this.room = room;
         this.disk = room.dirs().disk();
         this.shelf = shelf;
+        this.erasures = erasures;
     }
 
     /** False for internal topics, and for those that have turned the bin off. */
@@ -144,7 +146,9 @@ final class Intake {
         try {
             if (log.isPresent()) {
                 Holding holding = log.get().holding();
-                shelf.put(new Shelf.Item(holding, folder, Optional.of(deletion)));
+                var item = new Shelf.Item(holding, folder, Optional.of(deletion));
+                shelf.put(item);
+                erasures.dropIfErased(item);
                 if (holding.offsets().end() > 0) {
                     unforced.putIfAbsent(
                             new Shelf.Key(holding.origin(), holding.partition(), true), CompleteSegments.NONE);

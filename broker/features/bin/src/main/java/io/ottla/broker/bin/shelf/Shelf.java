@@ -150,6 +150,11 @@ final class Shelf {
         delete(item, segments -> segments.purge(offsets));
     }
 
+    /** Deletes an item before its time, as if it had expired. */
+    void drop(Item item) {
+        attempt(item, () -> expire(item, Long.MAX_VALUE));
+    }
+
     private interface SegmentDeletion {
         void runOn(KeptSegments segments) throws IOException;
     }
