@@ -48,6 +48,9 @@ public interface LogBin {
         return Set.of();
     }
 
+    /** Called for each renamed folder that a start finds, before {@link #takes}. */
+    default void noteLeftover(PendingDeletions.Deletion deletion) {}
+
     /** Offers the deletion of a log's renamed folder. Returns true if the bin will run it, later or never. */
     default boolean takes(PendingDeletions.Deletion deletion) {
         return false;

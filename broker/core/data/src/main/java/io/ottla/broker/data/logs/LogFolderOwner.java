@@ -1,6 +1,5 @@
 package io.ottla.broker.data.logs;
 
-import java.util.Optional;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Installation;
@@ -35,6 +34,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.Executor;
@@ -193,7 +193,10 @@ final class LogFolderOwner {
                     .remove(unknown, deletedTopics.get(), bin, view);
         }
         try {
-            dirs.leftovers(keeper.nowMs()).forEach(this::deleteLater);
+            for (PendingDeletions.Deletion leftover : dirs.leftovers(keeper.nowMs())) {
+                bin.noteLeftover(leftover);
+                deleteLater(leftover);
+            }
         } catch (StorageFailure failure) {
             status.failed(failure);
         }

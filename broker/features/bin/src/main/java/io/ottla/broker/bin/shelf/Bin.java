@@ -91,6 +91,11 @@ public final class Bin implements LogBin, SegmentBin {
     }
 
     @Override
+    public void noteLeftover(Deletion deletion) {
+        intake.noteLeftover(deletion.files().getFirst());
+    }
+
+    @Override
     public boolean takes(Deletion deletion) {
         return intake.takes(deletion);
     }

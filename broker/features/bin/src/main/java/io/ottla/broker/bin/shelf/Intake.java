@@ -135,6 +135,17 @@ final class Intake {
         }
     }
 
+    /** A kill may have ended a purge before the label's deletion was on disk. A power failure would bring the label back. */
+    void noteLeftover(Path folder) {
+        try {
+            if (!disk.exists(Label.pathIn(folder))) {
+                disk.forceDirectory(folder);
+            }
+        } catch (IOException refused) {
+            LOG.debug("Could not force {}, whose deletion follows", folder, refused);
+        }
+    }
+
     /** Returns true if the folder has a label. */
     boolean takes(Deletion deletion) {
         Path folder = deletion.files().getFirst();
