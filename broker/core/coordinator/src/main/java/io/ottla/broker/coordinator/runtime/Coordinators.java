@@ -174,20 +174,27 @@ public final class Coordinators<C, E extends CoordinatorEvent, R> {
         onShardOf(partition, told, coordinator -> coordinator.endTransaction(end, told));
     }
 
+    /** Gets the transaction markers in a coordinator's log. */
+    public interface Markers {
+        Markers IGNORED = (_, _) -> {};
+
+        void ended(long producerId, boolean committed);
+    }
+
     /**
      * Reads the log of a coordinator on this broker, for events that its state no longer shows.
      *
      * @param events is called on the partition's shard
      * @param whenOver is told whether the whole log was read
      */
-    public void readLog(int partition, Consumer<E> events, Consumer<Boolean> whenOver) {
+    public void readLog(int partition, Consumer<E> events, Markers markers, Consumer<Boolean> whenOver) {
         ShardLogs logs = ShardLogs.of(service.partitions().wiringOf(nameOf(partition)));
         logs.shard().sendEvenIfFull(turn -> {
             Coordinator<C, E, R> coordinator = tables.get(logs.shard().index()).find(nameOf(partition));
             if (coordinator == null) {
                 whenOver.accept(false);
             } else {
-                new LogReading<>(events, whenOver).begin(kind, logs, coordinator.partition(), turn);
+                new LogReading<>(events, markers, whenOver).begin(kind, logs, coordinator.partition(), turn);
             }
         });
     }

@@ -9,13 +9,15 @@ import java.util.function.Consumer;
 final class LogReading<E extends CoordinatorEvent> implements LogReplay.Target<E> {
 
     private final Consumer<E> events;
+    private final Coordinators.Markers markers;
     private final Consumer<Boolean> whenOver;
 
     /** Null once the reading is over. A replay waits at damage, and ends silently if its partition goes offline. */
     private Timers.Timer deadline;
 
     /** @param whenOver is told whether the whole log was read */
-    LogReading(Consumer<E> events, Consumer<Boolean> whenOver) {
+    LogReading(Consumer<E> events, Coordinators.Markers markers, Consumer<Boolean> whenOver) {
+        this.markers = markers;
         this.events = events;
         this.whenOver = whenOver;
     }
@@ -35,6 +37,8 @@ final class LogReading<E extends CoordinatorEvent> implements LogReplay.Target<E
         for (LogPiece.Entry<E> entry : piece.entries()) {
             if (entry instanceof LogPiece.Entry.Event<E> event) {
                 events.accept(event.event());
+            } else if (entry instanceof LogPiece.Entry.TransactionEnd<E> end) {
+                markers.ended(end.producerId(), end.committed());
             }
         }
     }

@@ -210,6 +210,7 @@ public final class TransactionCoordinators implements OngoingTransactions {
                         states.accept(changed.now());
                     }
                 },
+                Coordinators.Markers.IGNORED,
                 whenOver);
     }
 

@@ -3,7 +3,6 @@ package io.ottla.broker.bin.answer;
 import io.ottla.broker.bin.field.Coordination;
 import io.ottla.broker.bin.field.Kind;
 import io.ottla.broker.bin.field.Origin;
-import io.ottla.broker.coordinator.group.offset.OffsetNotes;
 import io.ottla.broker.coordinator.group.part.FormerOffset;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
@@ -60,16 +59,17 @@ public record OffsetAnswers(Coordinators<GroupCommand, GroupEvent, ApiMessage> g
             result.complete(found);
             return result;
         }
-        groups.readLog(
-                coordinator,
-                event -> OffsetNotes.offsetIn(event, origin.topicId()).ifPresent(offset -> add(offset, found)),
-                isWhole -> {
-                    if (isWhole) {
-                        result.complete(found);
-                    } else {
-                        result.completeExceptionally(new IOException("a group coordinator cannot read its log"));
-                    }
-                });
+        var noted = new NotedOffsets(origin.topicId());
+        groups.readLog(coordinator, noted::see, noted::ended, isWhole -> {
+            if (!isWhole) {
+                result.completeExceptionally(new IOException("a group coordinator cannot read its log"));
+            } else if (noted.hasOpenTransaction()) {
+                result.completeExceptionally(new IOException("a transaction with offsets in the topic is still open"));
+            } else {
+                noted.all().forEach(offset -> add(offset, found));
+                result.complete(found);
+            }
+        });
         return result;
     }
 

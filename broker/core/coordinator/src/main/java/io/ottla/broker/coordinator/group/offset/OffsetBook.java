@@ -131,6 +131,24 @@ public final class OffsetBook {
                         pendingByProducer.get(producerId).get(key).offset())));
     }
 
+    /** An offset in an open transaction. */
+    record Pending(long producerId, String topic, int partition, CommittedOffset offset) {}
+
+    /** The pending offsets of a group that no later committed offset has replaced, in the order of the log. */
+    List<Pending> pendingOf(String groupId) {
+        Map<Long, Pending> byPlace = new TreeMap<>();
+        producersByGroup.getOrDefault(groupId, Map.of()).forEach((key, producers) -> {
+            Placed committed = ofTopic(groupId, key.topic()).get(key.partition());
+            for (long producerId : producers) {
+                Placed placed = pendingByProducer.get(producerId).get(key);
+                if (committed == null || committed.place() < placed.place()) {
+                    byPlace.put(placed.place(), new Pending(producerId, key.topic(), key.partition(), placed.offset()));
+                }
+            }
+        });
+        return List.copyOf(byPlace.values());
+    }
+
     // The heap.
 
     public long heapBytes() {

@@ -149,6 +149,13 @@ public final class OffsetRemoval {
             CommittedOffset offset = offsets.get(groupId, gone.topic(), gone.partition());
             events.add(OffsetNotes.of(groupId, gone.partition(), offset, topics.get(gone.topic())));
         }
+        for (OffsetBook.Pending pending :
+                notesFormerOffsets ? offsets.pendingOf(groupId) : List.<OffsetBook.Pending>of()) {
+            Uuid deleted = topics.get(pending.topic());
+            if (deleted != null && isOf(pending.offset(), deleted)) {
+                events.add(OffsetNotes.ofPending(groupId, pending, deleted));
+            }
+        }
         offsets.forEachPending(groupId, sort);
         removed.removeAll(kept);
         events.addAll(tombstones(groupId, removed));

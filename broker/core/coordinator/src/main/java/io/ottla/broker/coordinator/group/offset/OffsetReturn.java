@@ -19,11 +19,16 @@ import java.util.function.Predicate;
 /** Decides on the two steps by which an undelete brings offsets back. Used by {@code GroupMachine}; changes no state itself. */
 public record OffsetReturn(OffsetBook offsets, TopicsView topics) {
 
-    /** Responds with the offsets that groups still have in a topic. */
+    /** Responds with the offsets that groups still have in a topic. Rejects while one is pending in a deleted topic. */
     public CoordinatorDecision<GroupEvent, ApiMessage> find(GroupCommand.OffsetsOfTopic asked) {
         boolean exists = topics.byId(asked.topicId()).isPresent();
         List<OffsetFetchResponseGroup> groups = new ArrayList<>();
         for (String groupId : offsets.groupIds()) {
+            if (!exists
+                    && offsets.pendingOf(groupId).stream()
+                            .anyMatch(pending -> pending.offset().topicId().equals(asked.topicId()))) {
+                return CoordinatorDecision.reject(ErrorCode.UNSTABLE_OFFSET_COMMIT);
+            }
             List<OffsetFetchResponsePartitions> found = new ArrayList<>();
             offsets.forEach(groupId, asked.topic(), (_, partition, offset) -> {
                 if (offset.topicId().equals(asked.topicId())
