@@ -50,7 +50,7 @@ public record RetentionLimits(boolean deletes, long ms, long bytes) {
         return limit < 0 ? NO_LIMIT : limit;
     }
 
-    private static Object parsed(String key, Map<String, String> values) {
+    static Object parsed(String key, Map<String, String> values) {
         return ConfigDefinitions.topic().get(key).parseUnchecked(values.get(key));
     }
 

@@ -1,8 +1,8 @@
 package io.ottla.controller.decide;
 
 import io.ottla.controller.configdef.DefaultsFeature;
+import io.ottla.controller.configdef.DeletionRules;
 import io.ottla.controller.configdef.OttlaConfigKeys;
-import io.ottla.controller.configdef.RetentionLimits;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Refuses the settings by which a protected topic would delete records that it keeps now: a lower retention, or the
- * policy {@code delete}. They may be the topic's own, or the brokers' defaults. For one request.
+ * Refuses the settings by which a protected topic would delete records that it keeps now, such as a lower retention
+ * or a further cleanup policy. They may be the topic's own, or the brokers' defaults. For one request.
  *
  * <p>The protection from before the request counts. So a request that replaces all settings from a template cannot both
  * lift the protection and delete the records.
@@ -36,7 +36,7 @@ final class ProtectedRetention {
     private List<Defaults> defaults = List.of();
 
     /** The defaults of a broker, before the request and after a part of it. */
-    private record Defaults(RetentionLimits before, RetentionLimits after) {}
+    private record Defaults(DeletionRules before, DeletionRules after) {}
 
     ProtectedRetention(DecisionInput input) {
         this.input = input;
@@ -65,7 +65,7 @@ final class ProtectedRetention {
         }
         List<ConfigRecord> edits = change.records().stream()
                 .flatMap(record -> record.message() instanceof ConfigRecord edit ? Stream.of(edit) : Stream.empty())
-                .filter(edit -> RetentionLimits.dependOn(edit.name()))
+                .filter(edit -> DeletionRules.dependOn(edit.name()))
                 .toList();
         if (edits.isEmpty()) {
             return Optional.empty();
@@ -116,10 +116,8 @@ final class ProtectedRetention {
         Map<String, String> before = input.image().configs().ofTopic(topic);
         Map<String, String> after = changed.configs().ofTopic(topic);
         return ofBrokers.stream()
-                .anyMatch(each -> !each.after()
-                        .with(after)
-                        .beyond(each.before().with(before))
-                        .keepAll());
+                .anyMatch(each ->
+                        each.after().with(after).deleteMoreThan(each.before().with(before)));
     }
 
     /** Each broker counts, since a replica may move to it. */
@@ -134,12 +132,12 @@ final class ProtectedRetention {
     }
 
     /** This controller's file stands in for that of a broker which does not tell its own, such as one of Kafka. */
-    private RetentionLimits defaultsAt(int brokerId, ClusterImage image) {
+    private DeletionRules defaultsAt(int brokerId, ClusterImage image) {
         ConfigRules rules = input.rules().configs();
-        return RetentionLimits.of(Optional.ofNullable(image.nodes().broker(brokerId))
+        return DeletionRules.of(Optional.ofNullable(image.nodes().broker(brokerId))
                 .flatMap(DefaultsFeature::in)
                 .map(file -> file.at(image, brokerId).topicValues(Map.of()).texts())
-                .orElseGet(() -> RetentionLimits.KEYS.stream()
+                .orElseGet(() -> DeletionRules.KEYS_WITH_DEFAULTS.stream()
                         .collect(Collectors.toMap(
                                 key -> key, key -> rules.effectiveTopicValue(key, Map.of(), brokerId, image)))));
     }

@@ -12,6 +12,7 @@ public final class FakeConfigRules implements ConfigRules {
             "cleanup.policy", "delete",
             "retention.ms", "604800000",
             "retention.bytes", "-1",
+            "min.compaction.lag.ms", "0",
             "segment.bytes", "1073741824",
             "min.insync.replicas", "1",
             "unclean.leader.election.enable", "false");

@@ -46,7 +46,17 @@ class ProtectedRetentionTest {
                                                        | retention.ms=-1                           | false
                                                        | retention.bytes=5000000000                | true
                                                        | retention.ms=-1 retention.bytes=5         | true
-                                                       | cleanup.policy=compact,delete             | false
+                                                       | cleanup.policy=compact,delete             | true
+                                                       | cleanup.policy=compact retention.ms=-1    | true
+                                                       | min.compaction.lag.ms=0                   | false
+            cleanup.policy=compact,delete              | cleanup.policy=compact                    | false
+            cleanup.policy=compact,delete              | cleanup.policy=delete                     | false
+            min.compaction.lag.ms=5000                 | min.compaction.lag.ms=10                  | false
+            ottla.delivery.delay.ms=5000               | ottla.delivery.delay.ms=10                | true
+            ottla.delivery.delay.ms=5000               | ottla.delivery.delay.ms                   | true
+            ottla.delivery.delay.ms=5000               | ottla.delivery.delay.ms=6000              | false
+            ottla.delivery.delay.ms=5000               | ottla.delivery.delay.ms=0 retention.ms=1005000 | false
+            ottla.delivery.delay.ms=5000               | ottla.delivery.delay.ms=0 retention.ms=-1 | false
             retention.ms=-1                            | retention.ms=9000000000                   | true
             retention.ms=2000000                       | retention.ms                              | true
             retention.ms=500                           | retention.ms                              | false
@@ -99,6 +109,21 @@ class ProtectedRetentionTest {
         var outcomes = cluster.accept(new IncrementalAlterConfigs(isTopicFirst ? changes : changes.reversed(), false));
 
         assertThat(outcomes.values()).extracting(Optional::isPresent).containsExactly(false, true);
+    }
+
+    @Test
+    void aCompactedTopicKeepsItsCompactionLag() {
+        cluster.setTopicConfig("orders", "cleanup.policy", "compact");
+        cluster.setTopicConfig("orders", "min.compaction.lag.ms", "5000");
+
+        assertThat(change(ORDERS, "min.compaction.lag.ms=10")).isPresent();
+        assertThat(change(ORDERS, "min.compaction.lag.ms=6000")).isEmpty();
+    }
+
+    @Test
+    void aDefaultCannotTurnCompactionOn() {
+        assertThat(change(ConfigResource.CLUSTER_DEFAULT, "log.cleanup.policy=compact"))
+                .isPresent();
     }
 
     @Test

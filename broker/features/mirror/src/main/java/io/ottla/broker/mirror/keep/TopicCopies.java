@@ -10,7 +10,7 @@ import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
-import io.ottla.controller.configdef.RetentionLimits;
+import io.ottla.controller.configdef.DeletionRules;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.decide.Ids;
 import io.ottla.controller.decide.RestoreTopic;
@@ -90,7 +90,7 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
     /** A protected mirror refuses a lower retention. It still needs the other settings, such as a larger record size. */
     void copy(String name, List<AlterableConfig> edits) throws IOException {
         var others = edits.stream()
-                .filter(edit -> !RetentionLimits.KEYS.contains(edit.name()))
+                .filter(edit -> !DeletionRules.dependOn(edit.name()))
                 .toList();
         if (change(name, edits) == ErrorCode.POLICY_VIOLATION && others.size() < edits.size()) {
             change(name, others);
