@@ -191,8 +191,8 @@ public final class ImageBuilder {
     private void apply(RemoveTopicRecord record) {
         TopicImage topic = topic(record.topicId());
         ConfigResource resource = ConfigResource.topic(topic.name());
+        changes.noteDeletion(record.topicId(), image.configs().of(resource));
         image = image.with(image.topics().without(topic)).with(image.configs().without(resource));
-        changes.noteTopic(record.topicId());
         changes.noteConfig(resource);
     }
 

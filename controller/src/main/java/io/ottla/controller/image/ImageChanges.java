@@ -1,6 +1,7 @@
 package io.ottla.controller.image;
 
 import io.ottla.wire.io.Uuid;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -15,12 +16,18 @@ final class ImageChanges {
     private final SortedMap<Uuid, SortedSet<Integer>> topics = new TreeMap<>();
     private final SortedSet<Integer> brokers = new TreeSet<>();
     private final SortedSet<ConfigResource> configs = new TreeSet<>();
+    private final Map<Uuid, Map<String, String>> settingsOfDeleted = new TreeMap<>();
     private boolean features;
     private boolean quotas;
     private boolean security;
 
     void noteTopic(Uuid id) {
         topics.computeIfAbsent(id, any -> new TreeSet<>());
+    }
+
+    void noteDeletion(Uuid id, Map<String, String> lastSettings) {
+        noteTopic(id);
+        settingsOfDeleted.put(id, lastSettings);
     }
 
     void notePartition(Uuid topicId, int partitionId) {
@@ -56,7 +63,9 @@ final class ImageChanges {
             if (was == null && is != null) {
                 topicDeltas.put(id, new ImageDelta.Created(is));
             } else if (was != null && is == null) {
-                topicDeltas.put(id, new ImageDelta.Deleted(was));
+                Map<String, String> settings =
+                        settingsOfDeleted.getOrDefault(id, before.configs().ofTopic(was.name()));
+                topicDeltas.put(id, new ImageDelta.Deleted(was, settings));
             } else if (was != null) {
                 SortedSet<Integer> differing = differing(was, is, partitions);
                 if (!differing.isEmpty()

@@ -3,6 +3,7 @@ package io.ottla.controller.image;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
@@ -37,7 +38,8 @@ public record ImageDelta(
      */
     public record Changed(TopicImage before, TopicImage after, SortedSet<Integer> partitions) implements TopicDelta {}
 
-    public record Deleted(TopicImage topic) implements TopicDelta {}
+    /** @param lastSettings the topic's own settings at its deletion. They may be newer than those of the earlier image */
+    public record Deleted(TopicImage topic, Map<String, String> lastSettings) implements TopicDelta {}
 
     /** A partition that exists in both images, and differs between them. */
     public record ChangedPartition(String topic, int id, PartitionRegistration before, PartitionRegistration after) {

@@ -155,7 +155,8 @@ final class ImageBuilderTest {
         apply(new RemoveTopicRecord().topicId(TOPIC));
         ImageDelta deleted = builder.takeDelta(second);
         assertThat(deleted.topics().get(TOPIC))
-                .isEqualTo(new ImageDelta.Deleted(second.topics().topic("t")));
+                .isEqualTo(new ImageDelta.Deleted(
+                        second.topics().topic("t"), second.configs().ofTopic("t")));
         assertThat(deleted.configs()).containsExactly(ConfigResource.topic("t"));
 
         assertThat(ImageDelta.between(first, second)).isEqualTo(changed);

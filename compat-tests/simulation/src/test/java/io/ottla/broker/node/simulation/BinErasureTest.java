@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,29 @@ class BinErasureTest {
             assertThat(topic.entries())
                     .extracting(entry -> entry.origin().topic())
                     .containsExactly("other");
+        }
+    }
+
+    /** The broker is never fenced, and fetches the setting and the deletion together. */
+    @Test
+    void aBrokerThatLagsForAMomentKeepsNoCopyOfATopicWithoutABin() {
+        try (var topic = new BinnedTopic(2, "")) {
+            topic.fill(10);
+            int lagging = topic.cluster.operator().activeController().orElseThrow().id % 3 + 1;
+            List<Integer> others = IntStream.of(1, -1, 2, -2, 3, -3)
+                    .filter(address -> Math.abs(address) != lagging)
+                    .boxed()
+                    .toList();
+            topic.cluster.network().separate(List.of(lagging, -lagging), others);
+            topic.cluster.operator().configure(NAME, "ottla.bin.enable", "false");
+            topic.cluster.run(50);
+            topic.cluster.operator().deleteTopic(NAME);
+            topic.cluster.runUntil("the topic is deleted", 1_000, () -> topic.topic(NAME) == null);
+
+            topic.cluster.network().mend();
+            topic.cluster.run(5_000);
+
+            assertThat(topic.binnedFiles()).isEmpty();
         }
     }
 

@@ -25,11 +25,12 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>The topic was undeleted, and the new topic was then deleted with its bin off.
- *   <li>The broker was cut off. It then gets the change of the setting and the deletion as one change of its image.
+ *   <li>The broker was cut off, or lagged. It then gets the change of the setting and the deletion as one change of its image.
  * </ul>
  *
  * <p>Only the metadata log tells of both. A broker that was away is fenced, so it reads that log whenever it is unfenced
- * with logs in its bin. Owned by the keeper's thread, except for {@link #follow}.
+ * with logs in its bin, and when a deletion shows one of these cases. Owned by the keeper's thread, except for {@link
+ * #follow}.
  */
 final class MissedErasures {
     private static final Logger LOG = LoggerFactory.getLogger(MissedErasures.class);
@@ -50,10 +51,10 @@ final class MissedErasures {
     void follow(ClusterView before, ClusterView after, ImageDelta delta) {
         boolean isLookDue = isBack(before, after);
         for (ImageDelta.TopicDelta change : delta.topics().values()) {
-            if (change instanceof ImageDelta.Deleted(TopicImage topic)) {
-                Map<String, String> settings = before.image().configs().ofTopic(topic.name());
-                isLookDue |=
-                        Exemptions.hasBinOff(settings) && formerIdOf(settings).isPresent();
+            if (change instanceof ImageDelta.Deleted(TopicImage topic, Map<String, String> settings)) {
+                boolean hadBin = !Exemptions.hasBinOff(before.image().configs().ofTopic(topic.name()));
+                isLookDue |= Exemptions.hasBinOff(settings)
+                        && (hadBin || formerIdOf(settings).isPresent());
                 hasSeenDeletion = true;
             }
         }
