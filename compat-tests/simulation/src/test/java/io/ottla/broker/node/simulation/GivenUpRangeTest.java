@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.repair.HoleReport;
+import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.testkit.Guarantee;
@@ -233,6 +234,32 @@ class GivenUpRangeTest {
         }
     }
 
+    /** The leader has written the new segment without offset 4, and waits for its fsync. */
+    @Test
+    void aReplicaThatReturnsBeforeTheSwapSavesItsRecords() {
+        try (ScriptedPartition partition = new ScriptedPartition(1)) {
+            partition.create(List.of(1, 3));
+            partition.configure("min.insync.replicas", "1");
+            partition.fill(13);
+            partition.await("all is committed", () -> partition.log(3).highWatermark() == 13);
+            Path rewritten = Path.of(partition.segments(1).get(1) + ".cleaned");
+            DiskSpeed speed = partition.node(1).threads().speed;
+
+            partition.restart(3, () -> {
+                partition.flip(1, 1, 1);
+                partition.awaitDamage(1);
+                speed.set(SimulatedDisk.Operation.FORCE, rewritten, 8_000);
+                assertThat(partition.giveUp(new OffsetRange(4, 5)).holes()).hasSize(1);
+                partition.await("offset 4 is left out", () -> hasBatch(partition.files(1), rewritten, 5));
+                speed.heal();
+            });
+            partition.await(
+                    "node 1 is repaired", () -> partition.log(1).repairs().due().isEmpty());
+
+            assertThat(partition.offsets(1)).contains(3L, 4L, 5L);
+        }
+    }
+
     /** Only the second leader can correct its copy of the marker. */
     @Test
     void aLeaderThatHasHandedOverGivesNothingUp() {
@@ -257,6 +284,11 @@ class GivenUpRangeTest {
             partition.awaitSound();
             assertAborted(partition, ScriptedPartition.ALL, 2);
         }
+    }
+
+    private static boolean hasBatch(StoredFiles files, Path segment, long baseOffset) {
+        return files.in(segment.getParent()).contains(segment)
+                && files.batches(segment).stream().anyMatch(batch -> batch.baseOffset() == baseOffset);
     }
 
     private static void giveUpUntilSound(ScriptedPartition partition, OffsetRange range) {

@@ -90,6 +90,11 @@ final class RangeSource {
         return isLeaderUnfit && partition.leadership().inSync() ? new Delivery.Misfit() : new Delivery.None();
     }
 
+    /** False once a replica has returned that may have some of these records. */
+    boolean isGivenUp(OffsetRange range) {
+        return holes.isGivenUp(range);
+    }
+
     private Delivery batchesOf(RangeReads.Sent sent, OffsetRange wanted) {
         boolean isLast = sent.batches().getLast().nextOffset() >= wanted.toOffset();
         fetchBytes = isLast ? FETCH_BYTES_MIN : Math.min(2 * fetchBytes, FETCH_BYTES_MAX);

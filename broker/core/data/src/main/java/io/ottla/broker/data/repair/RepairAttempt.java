@@ -22,6 +22,7 @@ import io.ottla.storage.log.repair.SegmentRepair;
 import io.ottla.storage.log.repair.SegmentRepair.Next;
 import io.ottla.storage.log.repair.SourceTerms;
 import io.ottla.storage.segment.Damage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -53,6 +54,9 @@ final class RepairAttempt {
     private final Sources sources;
     private final Consumer<RepairOutcome> then;
     private final SegmentRepair repair;
+
+    /** The given-up offsets that the new segment lacks. */
+    private final List<OffsetRange> leftOut = new ArrayList<>();
 
     /** The worst marks of the sources so far. */
     private CompactionMarks sourceMarks = new CompactionMarks(0, Long.MAX_VALUE);
@@ -175,6 +179,7 @@ final class RepairAttempt {
             case Delivery.Batches batches -> fill(batches.sent(), batches.terms());
             case Delivery.GivenUp hole -> {
                 sourceEpoch = partition.leadership().epoch();
+                leftOut.add(new OffsetRange(repair.wanted().fromOffset(), hole.toOffset()));
                 run(() -> repair.leaveOut(hole.toOffset()));
             }
             case Delivery.Later later -> proceedAfter(WAIT_MS, Next.FILL);
@@ -248,6 +253,11 @@ final class RepairAttempt {
 
     private void swap() {
         if (hasEnded()) {
+            return;
+        }
+        // A large segment takes minutes to write, and a replica with the records may have returned meanwhile.
+        if (!leftOut.stream().allMatch(sources.ofDamage()::isGivenUp)) {
+            end(new RepairOutcome.Interrupted());
             return;
         }
         if (!environment.files().canOpen(log.activeFile().path())) {
