@@ -63,6 +63,17 @@ class SegmentFromBeforeTruncationTest {
     }
 
     @Test
+    void anOldLastSegmentThatIsTooLongEndsTheLogAfterAStop() throws IOException {
+        bed.log.truncateTo(3, bed.nowMs);
+        endWith(old, true);
+
+        RecoveredLog found = bed.recoverReplica(3, true);
+
+        assertThat(found.logEndOffset()).isEqualTo(2);
+        assertThat(found.health().trust()).isEqualTo(LogTrust.SHORT);
+    }
+
+    @Test
     void aSegmentThatHasOnlyLostItsEndStays() throws IOException {
         endWith(AtomicFile.read(bed.disk, second).orElseThrow().limit(old.remaining()), false);
 

@@ -93,7 +93,8 @@ final class ListCheck {
      * higher epoch, so no leader would have them truncated.
      *
      * <p>Epochs also fall in a log from another cluster, and by a flipped bit. So the stored epochs must contradict both
-     * the first and the last batch, and the segment must be too short.
+     * the first and the last batch, and the segment must be too short. After a clean stop, the last segment may
+     * also be too long.
      */
     boolean isFromBeforeTruncation(LogSegment segment, LogSegment earlier, LeaderEpochCache stored) throws IOException {
         long baseOffset = segment.baseOffset();
@@ -111,11 +112,16 @@ final class ListCheck {
             return false;
         }
         Optional<RecordBatch> last = segment.headerBefore(Long.MAX_VALUE);
-        long storedEndOffset = Math.max(request.recoveryPoint(), expected.highWatermark());
-        return last.filter(batch -> !isLast || batch.nextOffset() < storedEndOffset)
+        return last.filter(batch -> !isLast || isWrongLogEnd(batch.nextOffset(), baseOffset))
                         .isPresent()
                 && Math.max(firstEpoch, epochOf(last))
                         < Math.min(storedEpoch, epochOf(earlier.headerBefore(baseOffset)));
+    }
+
+    private boolean isWrongLogEnd(long endOffset, long lastBaseOffset) {
+        long storedEndOffset = Math.max(request.recoveryPoint(), expected.highWatermark());
+        boolean isExact = request.cleanShutdown() && request.recoveryPoint() >= lastBaseOffset;
+        return isExact ? endOffset != storedEndOffset : endOffset < storedEndOffset;
     }
 
     private static int epochOf(Optional<RecordBatch> batch) {
