@@ -87,7 +87,7 @@ final class LinuxPageCache implements PageCache {
     public void evict(Path file, long from, long to) {
         // For Linux, a length of 0 means the rest of the file.
         if (from < to) {
-            PageAdvice.evict(file, from, to - from);
+            PageAdvice.evictInAnyCase(file, from, to - from);
         }
     }
 

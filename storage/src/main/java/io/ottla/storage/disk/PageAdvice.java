@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives Linux advice about the pages of a file. It does nothing unless native access is enabled, so an embedded broker
- * causes no warning. No call waits for a writeback: that would take its error away from a later {@link Fsync}.
+ * Gives Linux advice about the pages of a file. Only {@link #evictInAnyCase} works unless native access is enabled, so
+ * an embedded broker usually causes no warning. No call waits for a writeback: that would take its error away from a later {@link Fsync}.
  */
 final class PageAdvice {
     // The values of amd64 and aarch64.
@@ -24,13 +24,27 @@ final class PageAdvice {
     private static final int MADV_POPULATE_READ = 22;
 
     private static final Logger LOG = LoggerFactory.getLogger(PageAdvice.class);
-    private static final Optional<PageAdvice> LINKED = link();
+    private static final Optional<PageAdvice> LINKED = CLibrary.isAllowed() ? link() : Optional.empty();
 
     private final MethodHandle open;
     private final MethodHandle close;
     private final MethodHandle fadvise;
     private final MethodHandle syncRange;
     private final MethodHandle madvise;
+
+    /** Links at its first use, at which Java warns of the native access unless that is enabled. */
+    private static final class LateLink {
+        static final Optional<PageAdvice> LINKED = PageAdvice.LINKED.or(PageAdvice::link);
+
+        static {
+            if (LINKED.isEmpty()) {
+                LOG.warn("This Java cannot evict the pages of a failed fsync, so ext4 may lose their records."
+                        + " Start the broker with --enable-native-access, or remount the volume after such a failure");
+            }
+        }
+
+        private LateLink() {}
+    }
 
     private PageAdvice() throws NoSuchMethodException {
         open = CLibrary.function("open", ADDRESS, JAVA_INT);
@@ -42,10 +56,13 @@ final class PageAdvice {
 
     private static Optional<PageAdvice> link() {
         try {
-            return CLibrary.isAllowed() && List.of("amd64", "aarch64").contains(System.getProperty("os.arch"))
+            return List.of("amd64", "aarch64").contains(System.getProperty("os.arch"))
                     ? Optional.of(new PageAdvice())
                     : Optional.empty();
-        } catch (NoSuchMethodException | UnsupportedOperationException | LinkageError missing) {
+        } catch (NoSuchMethodException
+                | UnsupportedOperationException
+                | IllegalCallerException
+                | LinkageError missing) {
             LOG.debug("This Java cannot advise the page cache", missing);
             return Optional.empty();
         }
@@ -53,12 +70,12 @@ final class PageAdvice {
 
     /** Opens a file anew, since Java does not tell a channel's descriptor. Negative if the file is gone by now. */
     static int open(Path file) {
-        if (LINKED.isEmpty()) {
-            return -1;
-        }
-        PageAdvice linux = LINKED.get();
+        return LINKED.isEmpty() ? -1 : LINKED.get().descriptorOf(file);
+    }
+
+    private int descriptorOf(Path file) {
         try (Arena arena = Arena.ofConfined()) {
-            return (int) linux.open.invoke(arena.allocateFrom(file.toString()), O_RDONLY_CLOEXEC);
+            return (int) open.invoke(arena.allocateFrom(file.toString()), O_RDONLY_CLOEXEC);
         } catch (Throwable refused) {
             LOG.debug("Could not open {} to advise the page cache", file, refused);
             return -1;
@@ -66,8 +83,12 @@ final class PageAdvice {
     }
 
     static void close(int descriptor) {
+        LINKED.ifPresent(linux -> linux.release(descriptor));
+    }
+
+    private void release(int descriptor) {
         try {
-            LINKED.orElseThrow().close.invoke(descriptor);
+            close.invoke(descriptor);
         } catch (Throwable refused) {
             LOG.debug("Could not close the descriptor {}", descriptor, refused);
         }
@@ -75,10 +96,19 @@ final class PageAdvice {
 
     /** Evicts the clean pages of a range. Dirty ones stay. */
     static void evict(Path file, long position, long bytes) {
-        int descriptor = open(file);
+        LINKED.ifPresent(linux -> linux.evictRange(file, position, bytes));
+    }
+
+    /** Like {@link #evict}, for pages whose records would otherwise be lost. That is worth Java's warning. */
+    static void evictInAnyCase(Path file, long position, long bytes) {
+        LateLink.LINKED.ifPresent(linux -> linux.evictRange(file, position, bytes));
+    }
+
+    private void evictRange(Path file, long position, long bytes) {
+        int descriptor = descriptorOf(file);
         if (descriptor >= 0) {
-            call(LINKED.orElseThrow().fadvise, descriptor, position, bytes, POSIX_FADV_DONTNEED);
-            close(descriptor);
+            call(fadvise, descriptor, position, bytes, POSIX_FADV_DONTNEED);
+            release(descriptor);
         }
     }
 

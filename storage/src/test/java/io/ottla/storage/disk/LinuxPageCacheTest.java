@@ -8,6 +8,7 @@ import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,6 +57,29 @@ class LinuxPageCacheTest {
         assertThat(pages.lacks(file, 2 * CHUNK, 4 * CHUNK)).isFalse();
         assertThat(Files.readAllBytes(file)).hasSize(4 * PageCache.CHUNK_BYTES);
         assertThat(pages.lacks(file, 0, 4 * CHUNK)).isFalse();
+    }
+
+    /** A program that embeds the broker seldom enables native access, and needs the eviction after a failed fsync too. */
+    @Test
+    void anEvictionWorksWithoutTheOptionForNativeAccess() throws Exception {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        Process child = new ProcessBuilder(
+                        java, "-cp", System.getProperty("java.class.path"), Eviction.class.getName(), file.toString())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(child.waitFor()).as(output).isZero();
+        assertThat(pages.lacks(file, 0, CHUNK)).as(output).isTrue();
+    }
+
+    /** Evicts the first chunk of a file. */
+    static final class Eviction {
+        private Eviction() {}
+
+        static void main(String[] args) {
+            FileDisk.withPageCache(() -> 0, () -> 0).pages().evict(Path.of(args[0]), 0, PageCache.CHUNK_BYTES);
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.disk.DiskFullException;
+import io.ottla.storage.disk.FailedSyncMark;
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
 import io.ottla.storage.journal.Journal;
 import io.ottla.storage.journal.JournalEntry;
@@ -12,12 +13,15 @@ import io.ottla.storage.journal.JournalMark;
 import io.ottla.storage.log.compact.CompactionTask;
 import io.ottla.storage.log.flush.FlushTask;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A running log that relies on the journal meets failures, shortages and late flushes. */
 class JournalFaultsTest {
@@ -75,6 +79,22 @@ class JournalFaultsTest {
         assertFailsTheDataFolder(() -> logs.append("c"));
         logs.simulatedDisk().heal();
         assertThat(bed.journal.delete()).isFalse();
+    }
+
+    /** On ext4, bytes that are written into the pages of a failed writeback later read as zeros. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplayEvictsThePagesOfItsSegmentsOnlyAfterAFailedFsync(boolean hasSyncFailed) throws IOException {
+        bed.write("a", "b");
+        Path segment = logs.log.activeFile().path();
+        if (hasSyncFailed) {
+            FailedSyncMark.set(logs.disk, LogTestBed.LOG_DIR);
+        }
+        logs.disk = logs.simulatedDisk().afterKill();
+
+        bed.replay();
+
+        assertThat(logs.simulatedDisk().pages().evictions()).isEqualTo(hasSyncFailed ? List.of(segment) : List.of());
     }
 
     @Test

@@ -12,10 +12,21 @@ import java.util.Set;
 public final class SimulatedPages implements PageCache {
     private final Set<Path> evicted = new HashSet<>();
     private final Set<Path> loaded = new HashSet<>();
+    private final List<Path> evictions = new ArrayList<>();
     private int questions;
     private long readHistoryBytes;
     private long writtenHistoryBytes;
     private final List<Long> writebacks = new ArrayList<>();
+
+    @Override
+    public void evict(Path file, long from, long to) {
+        evictions.add(file);
+    }
+
+    /** The files of which the broker has evicted a range so far. */
+    public List<Path> evictions() {
+        return List.copyOf(evictions);
+    }
 
     public void evict(Path file) {
         evicted.add(file);
