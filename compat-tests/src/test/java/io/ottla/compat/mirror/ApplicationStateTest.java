@@ -80,6 +80,7 @@ class ApplicationStateTest {
                         .with("share.coordinator.state.topic.min.isr", "1")
                         .with("share.coordinator.state.topic.num.partitions", "1"));
         mirror = TargetKind.OTTLA.create(TargetSettings.in(folder.resolve("mirror"))
+                .with("authorizer.class.name", "")
                 .with("ottla.mirror.old.bootstrap.servers", login)
                 .with("ottla.mirror.old.security.protocol", "SASL_PLAINTEXT")
                 .with("ottla.mirror.old.sasl.mechanism", "PLAIN")

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a copy without its ACLs gets no readers that the original's ACLs keep out. */
 @Tag("full")
@@ -76,6 +78,37 @@ class ExposedCopiesTest {
 
             backup.succeed("restore", "--topic", "menu=old-menu");
             backup.succeed("restore", "--topic", "salaries=before", "--accept", "acls:before");
+        }
+    }
+
+    @Test
+    void aRestoreOfAGuardedTopicIntoAClusterWithoutAnAuthorizerNeedsConsent() throws Exception {
+        try (var old = new BackupSite(folder, CLOSED)) {
+            old.site.create("salaries", Map.of());
+            add(old.site, AclPermissionType.ALLOW, "User:payroll", "salaries");
+            old.succeed("create");
+        }
+        try (var open = new BackupSite(folder, Map.of())) {
+            assertThat(open.fail("restore")).contains("open to all users", "--accept acls:salaries");
+
+            open.succeed("restore", "--accept", "acls");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMirrorOfAGuardedTopicInAClusterWithoutAnAuthorizerNeedsConsent(boolean wantsNoAcls) throws Exception {
+        Map<String, String> ofMirror = wantsNoAcls
+                ? Map.of("ottla.defaults", "ottla", "authorizer.class.name", "")
+                : Map.of("ottla.defaults", "ottla");
+        try (var sites = new MirrorSites(CLOSED, Map.of(), ofMirror)) {
+            sites.source.create("salaries", Map.of());
+            add(sites.source, AclPermissionType.ALLOW, "User:payroll", "salaries");
+
+            CommandRun start = sites.run("start", "old", "--topics", "salaries");
+
+            assertThat(start.exitCode()).as(start.toString()).isEqualTo(wantsNoAcls ? 0 : 1);
+            assertThat(start.err().contains("authorizer.class.name")).isNotEqualTo(wantsNoAcls);
         }
     }
 

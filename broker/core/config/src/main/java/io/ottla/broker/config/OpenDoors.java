@@ -38,9 +38,8 @@ public final class OpenDoors {
         boolean expectsLimits = withoutAcl.equalsIgnoreCase("false")
                 || (withoutAcl.isEmpty()
                         && !given.getOrDefault("super.users", "").isBlank());
-        if (OttlaKeys.flag(given, KEY, false)
+        if (isOpenUnasked(given)
                 && expectsLimits
-                && !given.containsKey(AUTHORIZER)
                 && listeners.inUse().entrySet().stream()
                         .anyMatch(each -> namesUsers(each.getKey(), each.getValue(), given))) {
             String key = withoutAcl.isEmpty() ? "super.users" : "allow.everyone.if.no.acl.found";
@@ -49,6 +48,11 @@ public final class OpenDoors {
                     key + " has no effect without an authorizer, so each user may do everything: set " + AUTHORIZER
                             + "=" + AccessKeys.STANDARD + ", or to the empty value if you want no ACLs");
         }
+    }
+
+    /** True if a node lets each client do everything, although its settings do not ask for that by an empty authorizer. */
+    public static boolean isOpenUnasked(Map<String, String> given) {
+        return OttlaKeys.flag(given, KEY, false) && !given.containsKey(AUTHORIZER);
     }
 
     /** True in a container of Ottla's image. */

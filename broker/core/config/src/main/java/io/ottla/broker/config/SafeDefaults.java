@@ -90,7 +90,7 @@ public final class SafeDefaults {
         new Row(
                 OpenDoors.KEY,
                 "true",
-                "A node refuses to start with ssl.client.auth but no trust store, or with logins and super.users but no authorizer"),
+                "A node refuses to start with ssl.client.auth but no trust store, or with logins and super.users but no authorizer. Without an authorizer, a mirror copies no topic that ACLs guard"),
     };
 
     private SafeDefaults() {}

@@ -22,6 +22,7 @@ import io.ottla.controller.access.Standing;
 import io.ottla.controller.image.LetterTopics;
 import io.ottla.registry.topic.SchemaTopic;
 import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.List;
@@ -81,7 +82,7 @@ record RestoreStock(BrokerCalls brokers, Wish wish, Point point, Map<String, Sav
         return stock;
     }
 
-    /** Only the built-in authorizer tells what a topic without ACLs allows. */
+    /** A plug-in does not tell what a topic without ACLs allows. */
     private void addExposed(TargetStock stock, List<Target> begun) throws IOException {
         List<Acl> savedAcls = point.access().acls().orElse(List.of());
         if (savedAcls.isEmpty()
@@ -89,15 +90,19 @@ record RestoreStock(BrokerCalls brokers, Wish wish, Point point, Map<String, Sav
                         && chosen.values().stream().noneMatch(saved -> LetterTopics.includes(saved.name())))) {
             return;
         }
-        boolean allowsWithoutAcl = StandingField.in(Nodes.ownFields(brokers, List.of(StandingField.question())))
-                .filter(Standing::allowWithoutAcl)
-                .isPresent();
-        var exposure = new Exposure(savedAcls, Acls.all(brokers).value(), allowsWithoutAcl, this::bringsAcls);
+        var here = Acls.all(brokers);
+        boolean lacksAuthorizer = here.error() == ErrorCode.SECURITY_DISABLED;
+        boolean allowsWithoutAcl = lacksAuthorizer
+                || StandingField.in(Nodes.ownFields(brokers, List.of(StandingField.question())))
+                        .filter(Standing::allowWithoutAcl)
+                        .isPresent();
+        var exposure = new Exposure(savedAcls, here.value(), allowsWithoutAcl, this::bringsAcls);
+        String firstStep = lacksAuthorizer ? "First set authorizer.class.name on the brokers. " : "";
         Map<String, SavedTopic> fresh = new TreeMap<>(chosen);
         begun.forEach(topic -> fresh.remove(topic.name()));
         fresh.forEach((name, saved) -> exposure.of(saved.name(), name)
-                .ifPresent(sentence ->
-                        stock.add(Gap.Kind.ACLS.gap(name, List.of(name), sentence, adviceOnAcls(saved)), true)));
+                .ifPresent(sentence -> stock.add(
+                        Gap.Kind.ACLS.gap(name, List.of(name), sentence, firstStep + adviceOnAcls(saved)), true)));
     }
 
     private boolean bringsAcls(String original, String copy) {

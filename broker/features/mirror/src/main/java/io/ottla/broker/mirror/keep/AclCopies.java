@@ -1,5 +1,6 @@
 package io.ottla.broker.mirror.keep;
 
+import io.ottla.broker.config.OpenDoors;
 import io.ottla.broker.mirror.transfer.stock.Exposure;
 import io.ottla.broker.mirror.transfer.stock.HiddenNames;
 import io.ottla.broker.peer.client.Acls;
@@ -41,27 +42,31 @@ final class AclCopies {
 
     /**
      * Returns the topics whose mirrors would gain readers without the source's ACLs, and notes a problem for each. A
-     * plug-in here may have its own rules, so only the built-in authorizer is checked.
+     * plug-in here may have its own rules, so only the built-in authorizer, or the lack of any, is checked.
      *
      * @param withAcls true if the mirrors get their ACLs. Dead letters also need those of their source
      */
     static Set<String> findExposed(Round round, Set<String> topics, boolean withAcls) throws IOException {
         var policy = AccessKeys.standardPolicy(round.view.brokerConfigs().given());
+        boolean isOpen = OpenDoors.isOpenUnasked(round.view.brokerConfigs().given());
         Set<String> exposed = new TreeSet<>();
-        if (policy.isEmpty() || topics.stream().noneMatch(name -> !withAcls || LetterTopics.includes(name))) {
+        if ((policy.isEmpty() && !isOpen)
+                || topics.stream().noneMatch(name -> !withAcls || LetterTopics.includes(name))) {
             return exposed;
         }
         Reply<List<Acl>> there = HiddenNames.aclsOf(round.source);
         var exposure = new Exposure(
                 there.value(),
-                all(round.own, "here"),
-                policy.get().allowWithoutAcl(),
+                isOpen ? List.of() : all(round.own, "here"),
+                isOpen || policy.get().allowWithoutAcl(),
                 (name, same) -> withAcls && (topics.contains(name) || round.follows(name)));
+        String advice = isOpen
+                ? "Set authorizer.class.name on the brokers here, to the empty value if you want no ACLs"
+                : "Create such ACLs here, or add " + (withAcls ? "that topic" : "--acls") + " to 'ottla mirror start'";
         for (String name : topics) {
             exposure.of(name, name).ifPresent(sentence -> {
                 exposed.add(name);
-                round.problem(sentence + ". Create such ACLs here, or add " + (withAcls ? "that topic" : "--acls")
-                        + " to 'ottla mirror start'");
+                round.problem(sentence + ". " + advice);
             });
         }
         return exposed;
