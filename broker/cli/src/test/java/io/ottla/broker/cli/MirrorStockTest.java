@@ -120,6 +120,18 @@ class MirrorStockTest {
     }
 
     @Test
+    void theSchemasOfAHostedRegistryAreMissed() throws Exception {
+        source.send("in", "\0\0\0\0\7first", "\0\0\0\0\7second");
+        sites.succeed("start", "old", "--topics", "in");
+        sites.awaitCopy("in");
+
+        CommandRun refusal = promotions.refuse("hidden-schemas");
+
+        assertThat(refusal.out()).contains("the records of in seem to use schemas");
+        promotions.accept(refusal);
+    }
+
+    @Test
     void aRegistryOfThisClusterDoesNotStandForThatOfTheSource() throws Exception {
         source.create("_schemas", Map.of("cleanup.policy", "compact"));
         mirror.create("_schemas", Map.of("cleanup.policy", "compact"));

@@ -46,6 +46,7 @@ public final class Keeper {
     private final SourceCalls source;
     private final BrokerCalls own;
     private final Environment environment;
+    private final HostedSchemas hostedSchemas = new HostedSchemas();
     private OffsetCopies offsets = new OffsetCopies();
     private GroupSettings groupSettings = new GroupSettings();
     private Set<String> seenGroups = Set.of();
@@ -235,6 +236,7 @@ public final class Keeper {
             new TopicCopies(round, environment.random(), environment.nowMs().getAsLong()).copySettings();
             Map<String, String> deadLetterTopics = groupSettings.copy(round, groups);
             new LeftTopics(round, groups).find(deadLetterTopics);
+            hostedSchemas.find(round);
             HiddenNames hidden = round.findHidden(round.choice, round.followedTopics());
             hidden.changelogs(groups.readers()).forEach(round.findings::lack);
             new LeftAccess(round, Optional.ofNullable(environment.users().get(name))).find(hidden.acls());
