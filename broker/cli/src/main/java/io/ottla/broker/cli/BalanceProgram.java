@@ -53,6 +53,9 @@ final class BalanceProgram extends ClientCommand {
     private static final Option<Boolean> FEWER_RACKS =
             Option.flag("--fewer-racks", "Accepts that partitions end up in fewer racks.");
 
+    private static final Option<Boolean> FORCE =
+            Option.flag("--force", "Accepts that a broker cannot be asked if it holds records for 'ottla salvage'.");
+
     BalanceProgram(PrintStream out, PrintStream err) {
         super(out, err);
     }
@@ -61,7 +64,7 @@ final class BalanceProgram extends ClientCommand {
     Usage usage(String name) {
         return name.equals("drain")
                 ? command("Shows the moves that empty brokers. With --apply, it also cordons the brokers.")
-                        .with(IDS, RACK, FEWER_RACKS)
+                        .with(IDS, RACK, FEWER_RACKS, FORCE)
                 : command(
                                 "Shows the moves that spread partitions over the racks, and even out traffic, leaders, replicas and bytes.")
                         .with(MEASURE, REPLICAS, TOPIC);
@@ -117,9 +120,11 @@ final class BalanceProgram extends ClientCommand {
                 if (goal instanceof Goal.Drain drain) {
                     for (int id : drain.brokersIn(plan.before().layout())) {
                         if (cluster.running().containsKey(id)) {
-                            hasRecordsLeft |= findSavedRecords(connections, id);
+                            hasRecordsLeft |= findSavedRecords(connections, id, parsed);
                             hasRecordsLeft |=
                                     applies && plan.state() == Plan.State.DONE && !awaitErasure(connections, id);
+                        } else {
+                            hasRecordsLeft |= mayHaveSavedRecords(id, "it is not running", parsed);
                         }
                     }
                 }
@@ -143,7 +148,7 @@ final class BalanceProgram extends ClientCommand {
     }
 
     /** Tells of the records that are in no replica. The disks of a drained broker are usually wiped next. */
-    private boolean findSavedRecords(BrokerCalls brokers, int brokerId) {
+    private boolean findSavedRecords(BrokerCalls brokers, int brokerId, Arguments parsed) {
         try {
             List<Sign> signs = SignsField.in(Nodes.ownFields(brokers.preferring(brokerId), SignsField.WANTED))
                     .orElse(List.of());
@@ -157,9 +162,19 @@ final class BalanceProgram extends ClientCommand {
                 return true;
             }
         } catch (IOException e) {
-            complain(
-                    "could not ask broker " + brokerId + " if it holds records for 'ottla salvage': " + e.getMessage());
+            return mayHaveSavedRecords(brokerId, e.getMessage(), parsed);
         }
         return false;
+    }
+
+    /** Tells of a broker that cannot be asked. Returns false if the user has accepted that. */
+    private boolean mayHaveSavedRecords(int brokerId, String cause, Arguments parsed) {
+        if (parsed.has(FORCE)) {
+            return false;
+        }
+        complain("could not ask broker " + brokerId + " if it holds records that are in no replica: " + cause
+                + ". Before you give up its disks, run 'ottla salvage --records LOG_DIRECTORY' there."
+                + " If you have done so, or the disks are lost, add " + FORCE);
+        return true;
     }
 }

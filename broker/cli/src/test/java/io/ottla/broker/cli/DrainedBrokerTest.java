@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.cluster.OttlaCluster;
+import io.ottla.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
@@ -30,6 +31,24 @@ class DrainedBrokerTest {
             var offsets = admin.listConsumerGroupOffsets("first").partitionsToOffsetAndMetadata();
 
             assertThat(offsets.get()).isEmpty();
+        }
+    }
+
+    @Test
+    void aBrokerThatIsDownMayHoldSavedRecords() {
+        try (OttlaCluster cluster = OttlaCluster.start(3)) {
+            String address = "--bootstrap-server=" + cluster.broker(1).bootstrapServers();
+            cluster.stop(3);
+            Await.until(() -> CommandRun.of(BalanceProgram::new, "drain", "3", "--apply", address)
+                    .out()
+                    .contains("It is not running"));
+
+            CommandRun drain = CommandRun.of(BalanceProgram::new, "drain", "3", "--apply", address);
+            CommandRun forced = CommandRun.of(BalanceProgram::new, "drain", "3", "--apply", "--force", address);
+
+            assertThat(drain.exitCode()).isEqualTo(ExitCode.FAILED);
+            assertThat(drain.err()).contains("ottla salvage", "--force");
+            assertThat(forced.exitCode()).as(forced.toString()).isZero();
         }
     }
 }
