@@ -63,6 +63,27 @@ class TopicChangesTest {
         assertAnswer(user.apply(settings, plan.body()), 200, "'value':'0'");
     }
 
+    @Test
+    void aNewTopicsRetentionWithoutAUnitGetsAWarning() throws Exception {
+        var plan = user.preview("topics", "{'name':'week','settings':{'retention.ms':'168'}}");
+        var withUnit = user.preview("topics", "{'name':'week','settings':{'retention.ms':'30s'}}");
+
+        assertAnswer(plan, 200, "the last 168 milliseconds");
+        assertThat(withUnit.body()).doesNotContain("warnings");
+        assertAnswer(user.apply("topics", plan.body()), 200, "'name':'week'");
+    }
+
+    @Test
+    void anEmptyTopicsRetentionWithoutAUnitGetsAWarning() throws Exception {
+        String settings = "topics/fresh/settings";
+        user.createTopic("fresh", 1);
+
+        var plan = user.preview(settings, "{'name':'retention.ms','value':'168'}");
+
+        assertAnswer(plan, 200, "the last 168 milliseconds");
+        assertAnswer(user.apply(settings, plan.body()), 200, "'value':'168'");
+    }
+
     @ParameterizedTest
     @CsvSource({"cleanup.policy, compact", "ottla.deletion.protection.enabled, true"})
     void aSettingThatKeepsTheMessagesIsNamed(String key, String value) throws Exception {

@@ -41,6 +41,15 @@ class DeclaringSettingsTest {
     }
 
     @Test
+    void aRetentionThatSeemsToLackItsUnitGetsAWarning() {
+        NodeConfig settings = NodeConfigs.builder()
+                .set("ottla.provision.topics", "a --config retention.ms=168,b --config retention.ms=7d")
+                .build();
+
+        assertThat(settings.warnings()).singleElement().asString().contains("topic a", "the last 168 milliseconds");
+    }
+
+    @Test
     void anEntryOfTheVariableMayEndWithOptionsOfKafkaTopics() {
         String entries = "a:2:1:compact --config=compression.type=snappy,"
                 + "b:1:1 --config retention.ms=5 --config 'flush.ms=7',"

@@ -9,6 +9,7 @@ import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.provision.format.ResourceFiles;
 import io.ottla.broker.provision.format.TopicList;
 import io.ottla.broker.provision.format.WrongDeclarationException;
+import io.ottla.broker.provision.plan.BriefRetention;
 import io.ottla.broker.provision.plan.Declared;
 import io.ottla.broker.text.LogText;
 import io.ottla.controller.access.Acl;
@@ -162,6 +163,9 @@ public final class ProvisionSettings {
                             + "=1");
         }
         checkConfig(topic.place(), ConfigDefinitions.topic(), topic.config());
+        BriefRetention.harms(topic.config().orElse(Map.of()))
+                .forEach(harm -> warnings.accept(topic.place() + ": in the topic " + topic.name() + ", " + harm
+                        + ", and may lack a unit, as in 7d or 10GB"));
         Declared.Topic first = topics.putIfAbsent(topic.name(), topic);
         if (first != null) {
             throw new WrongDeclarationException(

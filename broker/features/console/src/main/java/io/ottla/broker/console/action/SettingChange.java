@@ -7,10 +7,12 @@ import io.ottla.broker.console.setting.Setting;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.provision.format.SettingUnits;
+import io.ottla.broker.provision.plan.BriefRetention;
 import io.ottla.broker.text.json.JsonObject;
 import io.ottla.controller.image.ConfigResource;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -38,7 +40,8 @@ record SettingChange(ClusterClient client, Configured owner) implements Action {
     }
 
     private JsonObject send(Fields fields, boolean validateOnly) throws IOException, Refusal {
-        fields.allow("name", "value", "before", "inherited", LossCount.FIELD, Actions.APPLIED, Actions.DECLARED);
+        fields.allow(
+                "name", "value", "before", "inherited", "warnings", LossCount.FIELD, Actions.APPLIED, Actions.DECLARED);
         if (!fields.names().contains("value")) {
             throw Refusal.wrong("value must be a text, or null to remove the setting");
         }
@@ -61,6 +64,7 @@ record SettingChange(ClusterClient client, Configured owner) implements Action {
             new LossCount(client)
                     .ofSetting(owner.resource(), setting.name(), value)
                     .ifPresent(loss -> plan.put(LossCount.FIELD, loss));
+            addWarnings(plan, typed == null ? Map.of() : Map.of(setting.name(), typed));
         }
         return value == null ? plan.put("inherited", setting.inherited()) : plan;
     }
@@ -77,6 +81,14 @@ record SettingChange(ClusterClient client, Configured owner) implements Action {
                             : " cannot change while the broker runs: change its file, and restart it"));
         }
         return setting;
+    }
+
+    /** Warns of a topic's retention that seems to lack its unit. The settings must be as they were typed. */
+    static JsonObject addWarnings(JsonObject plan, Map<String, String> typed) {
+        List<String> warnings = BriefRetention.harms(typed).stream()
+                .map(harm -> harm + ", and may lack a unit, as in 7d or 10GB.")
+                .toList();
+        return warnings.isEmpty() ? plan : plan.putTexts("warnings", warnings);
     }
 
     static String withoutUnit(String name, String value) throws Refusal {

@@ -16,7 +16,12 @@ record TopicCreation(ClusterClient client) implements Action {
 
     @Override
     public JsonObject preview(Fields wish) throws IOException, Refusal {
-        return send(topicIn(wish), true);
+        Topics.NewTopic topic = topicIn(wish);
+        Map<String, String> typed = new LinkedHashMap<>();
+        for (String name : topic.configs().keySet()) {
+            typed.put(name, wish.object("settings").text(name));
+        }
+        return SettingChange.addWarnings(send(topic, true), typed);
     }
 
     @Override
@@ -25,7 +30,7 @@ record TopicCreation(ClusterClient client) implements Action {
     }
 
     private static Topics.NewTopic topicIn(Fields fields) throws Refusal {
-        fields.allow("name", "partitions", "replicas", "settings", Actions.APPLIED);
+        fields.allow("name", "partitions", "replicas", "settings", "warnings", Actions.APPLIED);
         Fields settings = fields.object("settings");
         Map<String, String> configs = new LinkedHashMap<>();
         for (String name : settings.names()) {
