@@ -35,6 +35,7 @@ final class Losses {
         TAB("has a tab, which a line cannot tell from the key's end"),
         BYTE_ORDER_MARK("begins with a byte order mark, which 'ottla write' drops"),
         ORDER("follows a record of that key that may be newer, so the key may end with an old value"),
+        UNCHECKED("is one too many for the check of the keys' order, or the temporary directory has no room"),
         RECORD("is itself a record as JSON, so 'ottla write' needs --plain to store it as a value");
 
         private final String text;
@@ -128,6 +129,9 @@ final class Losses {
         if (order.isLate(
                 fingerprint, record.partition(), record.offset(), record.timestamp(), record.value() == null)) {
             tell(Cause.ORDER, record, Part.KEY);
+        }
+        if (order.hasMissedKeys()) {
+            tell(Cause.UNCHECKED, record, Part.KEY);
         }
     }
 

@@ -68,6 +68,17 @@ class CopyOrderTest {
                 .isTrue();
     }
 
+    @Test
+    void noKeyIsForgottenWhenTheHeapIsTooSmall() {
+        KeyOrder order = new KeyOrder(1 << 20);
+        long[] keys = new Random(1).longs(50_000).toArray();
+
+        assertThat(LongStream.of(keys).filter(key -> order.isLate(key, 0, 0, 2_000, false)))
+                .isEmpty();
+        assertThat(LongStream.of(keys).allMatch(key -> order.isLate(key, 1, 0, 1_000, false)))
+                .isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {2, 6})
     void aFileWithTheNewestRecordFirstIsRefused(int partitionCount) {
