@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.net.LogLines;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -110,5 +111,16 @@ class ReplayRightsTest {
     @Test
     void theErrorsOfATopicNeedTheRightToReadIt() throws Exception {
         assertThat(bob.get("/api/topics/jobs/letters").statusCode()).isEqualTo(403);
+    }
+
+    @Test
+    void aPreviewAsksForNoSettingsThatItsUserMayNotSee() throws Exception {
+        addLetter("jobs", "quiet");
+
+        try (LogLines refusals = new LogLines("kafka.authorizer.logger")) {
+            assertThat(alice.preview("topics/dead/replay", "{'error':'quiet'}").body())
+                    .contains("\"target\":\"jobs\"");
+            assertThat(refusals.everything()).doesNotContain("DESCRIBE_CONFIGS on TOPIC");
+        }
     }
 }

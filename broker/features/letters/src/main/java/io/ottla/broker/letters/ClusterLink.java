@@ -2,12 +2,15 @@ package io.ottla.broker.letters;
 
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.broker.peer.client.Patience;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.controller.access.Operation;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
@@ -69,6 +72,25 @@ public final class ClusterLink {
             topics.put(name, Reply.of(topic, topic.errorCode(), null));
         }
         return topics.get(name);
+    }
+
+    /**
+     * Returns a topic's settings, in one attempt; none if the user may not see them. The rights are checked first, since
+     * a broker logs each refusal.
+     *
+     * @param keys null for all
+     */
+    Map<String, String> settingsOf(String name, List<String> keys) throws IOException {
+        String action = "describe the topic " + name;
+        int rights = RefusedException.unless(action, describe(name)).topicAuthorizedOperations();
+        if ((rights & Operation.DESCRIBE_CONFIGS.bit()) == 0) {
+            return Map.of();
+        }
+        var told = Configs.describe(brokers, List.of(ConfigResource.topic(name)), keys)
+                .getFirst();
+        return told.isForbidden()
+                ? Map.of()
+                : RefusedException.unless(action, told).values();
     }
 
     LedPartition leaderOf(Uuid topicId, TopicPartition partition) throws IOException {

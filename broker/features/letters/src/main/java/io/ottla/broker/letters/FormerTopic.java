@@ -1,11 +1,9 @@
 package io.ottla.broker.letters;
 
-import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
-import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.TopicPartition;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,13 +31,7 @@ record FormerTopic(ClusterLink cluster, LetterTopic letters) {
     }
 
     private Optional<TopicMirror.Source> source() throws IOException {
-        var told = Configs.describe(cluster.brokers(), List.of(ConfigResource.topic(letters.name())), KEYS)
-                .getFirst();
-        if (told.isForbidden()) {
-            return Optional.empty();
-        }
-        return TopicMirror.of(RefusedException.unless("describe the topic " + letters.name(), told)
-                        .values())
+        return TopicMirror.of(cluster.settingsOf(letters.name(), KEYS))
                 .map(TopicMirror::source)
                 .filter(TopicMirror.Source::isBin);
     }

@@ -1,11 +1,8 @@
 package io.ottla.broker.letters;
 
-import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
-import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.LastingException;
 import io.ottla.broker.text.Words;
-import io.ottla.controller.image.ConfigResource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,10 +100,8 @@ public record Replay(LetterWalk walk, Choice choice, Routing routing, Limits lim
 
     /** Tells of the settings that hold records back. Empty if the user may not see them. */
     private List<String> notesOn(String target) throws IOException {
-        BrokerCalls brokers = walk.cluster().brokers();
-        var told = Configs.describe(brokers, List.of(ConfigResource.topic(target)), null)
-                .getFirst();
-        Map<String, String> settings = told.isOk() ? told.value().values() : Map.of();
+        Map<String, String> settings =
+                walk.cluster().insist(() -> walk.cluster().settingsOf(target, null));
         List<String> notes = new ArrayList<>();
         long delayMs = Long.parseLong(settings.getOrDefault(DELAY, "0"));
         if (delayMs > 0) {
