@@ -76,7 +76,7 @@ final class KeyLookup {
     /** Returns the ranges that have the key's records. */
     Map<TopicPartition, Range> inAllPartitions(Scan scan) {
         search(scan, logs);
-        return result();
+        return found;
     }
 
     /** @param sampler fetches little at a time */
@@ -115,7 +115,7 @@ final class KeyLookup {
                     + hashes);
             return inAllPartitions(scan);
         }
-        return result();
+        return found;
     }
 
     /** Warns unless all partitions were searched. */
@@ -205,13 +205,13 @@ final class KeyLookup {
         });
     }
 
-    private Map<TopicPartition, Range> result() {
+    /** Warns if no search has found the key. */
+    void tellIfMissing() {
         if (found.isEmpty()) {
             key.doubt()
                     .ifPresentOrElse(
                             doubt -> printer.warnOfFlaw("the key was not found in " + topic + ", but " + doubt),
                             () -> printer.warn("none of the chosen records of " + topic + " has this key"));
         }
-        return found;
     }
 }

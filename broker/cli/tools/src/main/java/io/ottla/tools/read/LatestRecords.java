@@ -116,6 +116,11 @@ final class LatestRecords implements Source {
         return this;
     }
 
+    /** True if any chosen record has a key, also if a tombstone has deleted that key. */
+    boolean hasMetKey() {
+        return keyBytes > 0;
+    }
+
     /** Ends after a round without gaps. The markers of transactions are gaps too, so a busy topic may have no such round. */
     private void catchUp() {
         for (int round = 1; ; round++) {

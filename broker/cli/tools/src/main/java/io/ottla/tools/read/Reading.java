@@ -168,15 +168,9 @@ final class Reading {
                     Optional.of(() -> String.format(Locale.ROOT, "%,d records searched", filter.searched())));
         }
         if (takesLatest) {
-            return new LatestRecords(
-                            scan, filter, decoder, printer, Runtime.getRuntime().maxMemory())
-                    .find(
-                            ranges,
-                            newestMs -> lookups.isEmpty()
-                                    ? Map.of()
-                                    : lookups.getFirst().rivalsFrom(newestMs, bounds),
-                            bounds.tail());
+            return latestOf(scan, bounds, ranges, lookups.stream().findFirst());
         }
+        lookups.forEach(KeyLookup::tellIfMissing);
         lookups.forEach(KeyLookup::tellOfCaveat);
         if (selection.last().isPresent() && !ranges.isEmpty()) {
             return visitor ->
@@ -189,6 +183,20 @@ final class Reading {
                 ? visitor -> new TimeOrder(scan, ranges, filter).read(visitor)
                 : visitor ->
                         scan.read(ranges, record -> filter.test(record) ? visitor.visit(record) : Scan.Next.RECORD);
+    }
+
+    private Source latestOf(Scan scan, Bounds bounds, Map<TopicPartition, Range> ranges, Optional<KeyLookup> lookup) {
+        var latest = new LatestRecords(
+                scan, filter, decoder, printer, Runtime.getRuntime().maxMemory());
+        latest.find(
+                ranges,
+                newestMs -> lookup.map(key -> key.rivalsFrom(newestMs, bounds)).orElse(Map.of()),
+                bounds.tail());
+        // The records that were written during the lookup may have the key.
+        if (!latest.hasMetKey()) {
+            lookup.ifPresent(KeyLookup::tellIfMissing);
+        }
+        return latest;
     }
 
     /** Returns a lookup for each topic, or none if no key is wanted. */

@@ -111,6 +111,7 @@ class LatestRecordsTest {
         logs.afterPolling(1, () -> logs.addAndCompact(0, 21, "late", "new"));
 
         assertThat(table("--key", "late")).isEqualTo("late\tnew\n");
+        assertThat(warnings).isEmpty();
     }
 
     @Test
