@@ -1,5 +1,6 @@
 package io.ottla.bench.rest;
 
+import io.ottla.bench.proc.CompilerUsage;
 import io.ottla.bench.proc.ProcessUsage;
 import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.compat.process.ClusterBuilder;
@@ -39,8 +40,11 @@ public final class RestCosts implements Callable<Integer> {
     private static final String V2_TYPE = "application/vnd.kafka.json.v2+json";
     private static final String V3_PATH = "/v3/clusters/any/topics/orders/records";
 
-    @Option(names = "--seconds", description = "of each load, and of the warm-up before it", defaultValue = "5")
+    @Option(names = "--seconds", description = "of each load", defaultValue = "5")
     int seconds;
+
+    @Option(names = "--warm-up", description = "the seconds before each load, for the JIT compilers", defaultValue = "20")
+    int warmUpSeconds;
 
     @Option(names = "--connections", description = "each has one request under way", defaultValue = "4")
     int connections;
@@ -69,7 +73,8 @@ public final class RestCosts implements Callable<Integer> {
         try (ProcessCluster cluster = oneNode.start()) {
             SSLSocketFactory tls =
                     TlsSockets.contextTrusting(certificates.resolve("ca.pem")).getSocketFactory();
-            System.out.println("| request | records a second | CPU time for a record, µs |\n|---|---:|---:|");
+            System.out.println("| request | records a second | CPU time for a record, µs | of that, JIT compilers |");
+            System.out.println("|---|---:|---:|---:|");
             for (Post post : posts("https://" + proxy, "https://" + console)) {
                 areGoalsMet &= measure(post, tls, cluster.node(1).pid());
             }
@@ -109,14 +114,15 @@ public final class RestCosts implements Callable<Integer> {
 
     /** Returns true if the goal is met. */
     private boolean measure(Post post, SSLSocketFactory tls, long pid) throws InterruptedException, ExecutionException {
-        Duration time = Duration.ofSeconds(seconds);
-        var _ = post.repeat(tls, connections, time);
+        var _ = post.repeat(tls, connections, Duration.ofSeconds(warmUpSeconds));
+        long compilersMsBefore = CompilerUsage.cpuMs(pid);
         long cpuMsBefore = ProcessUsage.of(pid).cpuMs();
         long beganNs = System.nanoTime();
-        long records = post.repeat(tls, connections, time);
+        long records = post.repeat(tls, connections, Duration.ofSeconds(seconds));
         double perSecond = records * 1e9 / (System.nanoTime() - beganNs);
         double cpuMicros = (ProcessUsage.of(pid).cpuMs() - cpuMsBefore) * 1e3 / records;
-        System.out.printf(Locale.ROOT, "| %s | %,.0f | %,.1f |%n", post.title(), perSecond, cpuMicros);
+        double compilersMicros = (CompilerUsage.cpuMs(pid) - compilersMsBefore) * 1e3 / records;
+        System.out.printf(Locale.ROOT, "| %s | %,.0f | %,.1f | %,.1f |%n", post.title(), perSecond, cpuMicros, compilersMicros);
         return post.records() == 1 ? cpuMicros < SINGLE_GOAL_MICROS : perSecond >= BATCH_GOAL_PER_S;
     }
 }
