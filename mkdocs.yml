@@ -93,6 +93,7 @@ nav:
       - All commands: appendix/commands.md
       - All settings: appendix/settings.md
       - All metrics: appendix/metrics.md
+      - The console's API: appendix/console-api.md
   - Internals:
       - Architecture: architecture.md
       - Inside a node: internals/node.md

@@ -1,4 +1,4 @@
-# As in docs/containers.md: the broker creates a topic before it is healthy.
+# The broker creates a topic before it is healthy.
 services:
   kafka:
     image: ottla
