@@ -15,7 +15,7 @@
 
   <properties>
     <style.phase>none</style.phase>
-    <!-- Patterns, with commas between them. .ci/run names the files that differ from the last release. -->
+    <!-- Patterns, with commas between them. .ci/run names the files that have changed. -->
     <style.files>**/src/**/*.java,bin/*.java,.ci/steps/*.java</style.files>
   </properties>
 

@@ -10,9 +10,13 @@ from cli import Command, main
 from commands import JUNIT, LINT_JAVA, OPTIONS, SHORT_BUILD, building
 from junit import CHECKOUT
 from placement import in_ci, runs_in_ci
-from plan import FIRST_SEED, FORMER_RELEASE, of_parts, sweeps
+from plan import FIRST_SEED, of_parts, sweeps
 from step import Step
 from suite import JavaClass, Suite
+
+# A commit on which this command has passed. The linter reads the Java files that have changed since. When that makes it
+# the slowest step, name a later such commit.
+LINTED = "fcb43efe7"
 
 # The classes that share a step. A class belongs to the first step that matches it. Slow steps come early.
 GROUPS = {
@@ -45,8 +49,7 @@ def after_each_change(suite: Suite) -> Iterator[Step]:
     def step(name: str, command: list[str], counts_tests: bool) -> Step:
         return Step(name, lambda _: command, counts_tests, places=1, seed=FIRST_SEED)
 
-    # Late in a release, the linter reads most files, and is the slowest step.
-    yield step("lint-java", [*LINT_JAVA, FORMER_RELEASE], False)
+    yield step("lint-java", [*LINT_JAVA, LINTED], False)
     for name, tests in grouped(suite).items():
         yield step(name, [*JUNIT, *OPTIONS, "-Dottla.tier=full", *(choice for test in tests for choice in in_ci(test))], True)
 
