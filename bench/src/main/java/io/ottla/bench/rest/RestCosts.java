@@ -43,7 +43,10 @@ public final class RestCosts implements Callable<Integer> {
     @Option(names = "--seconds", description = "of each load", defaultValue = "5")
     int seconds;
 
-    @Option(names = "--warm-up", description = "the seconds before each load, for the JIT compilers", defaultValue = "20")
+    @Option(
+            names = "--warm-up",
+            description = "the seconds before each load, for the JIT compilers",
+            defaultValue = "20")
     int warmUpSeconds;
 
     @Option(names = "--connections", description = "each has one request under way", defaultValue = "4")
@@ -122,7 +125,8 @@ public final class RestCosts implements Callable<Integer> {
         double perSecond = records * 1e9 / (System.nanoTime() - beganNs);
         double cpuMicros = (ProcessUsage.of(pid).cpuMs() - cpuMsBefore) * 1e3 / records;
         double compilersMicros = (CompilerUsage.cpuMs(pid) - compilersMsBefore) * 1e3 / records;
-        System.out.printf(Locale.ROOT, "| %s | %,.0f | %,.1f | %,.1f |%n", post.title(), perSecond, cpuMicros, compilersMicros);
+        System.out.printf(
+                Locale.ROOT, "| %s | %,.0f | %,.1f | %,.1f |%n", post.title(), perSecond, cpuMicros, compilersMicros);
         return post.records() == 1 ? cpuMicros < SINGLE_GOAL_MICROS : perSecond >= BATCH_GOAL_PER_S;
     }
 }
