@@ -77,7 +77,8 @@ public final class StoredMetadata {
     }
 
     /**
-     * Finds the last settings of each topic whose deletion is still in the metadata log. Reads the whole log.
+     * Finds the last settings of each topic whose deletion is still in the metadata log. Reads an intact log at most three
+     * times, however many snapshots it has.
      *
      * @param committedOffset later deletions are left out
      */
@@ -93,11 +94,28 @@ public final class StoredMetadata {
                                 topic -> settings.put(topicId, image.configs().ofTopic(topic.name())));
             }
         };
-        for (Path snapshot : byKind.get(true).reversed()) {
-            findDeletions(disk, Optional.of(snapshot), byKind.get(false), keeping);
+        List<Path> snapshots = byKind.get(true);
+        List<Path> log = byKind.get(false);
+        if (log.isEmpty()) {
+            return settings;
         }
-        findDeletions(disk, Optional.empty(), byKind.get(false), keeping);
+        if (!snapshots.isEmpty()) {
+            findDeletions(disk, Optional.of(snapshots.getLast()), log, keeping);
+            // A replay from the oldest snapshot that the log reaches passes all later snapshots.
+            for (Path older : snapshots.subList(0, snapshots.size() - 1)) {
+                if (reachesBackTo(log.getFirst(), older) && findDeletions(disk, Optional.of(older), log, keeping)) {
+                    break;
+                }
+            }
+        }
+        findDeletions(disk, Optional.empty(), log, keeping);
         return settings;
+    }
+
+    /** The names of both files begin with an offset of 20 digits. */
+    private static boolean reachesBackTo(Path firstSegment, Path snapshot) {
+        String baseOffset = firstSegment.getFileName().toString().replace(".log", "");
+        return baseOffset.compareTo(snapshot.getFileName().toString()) <= 0;
     }
 
     private interface DeletionVisitor {
@@ -114,7 +132,8 @@ public final class StoredMetadata {
         return MetadataFolder.snapshotOf(file.getFileName().toString()).isPresent();
     }
 
-    private static void findDeletions(Disk disk, Optional<Path> snapshot, List<Path> log, DeletionVisitor visitor)
+    /** Returns false if a record does not fit the metadata before it, which ends the search. */
+    private static boolean findDeletions(Disk disk, Optional<Path> snapshot, List<Path> log, DeletionVisitor visitor)
             throws IOException {
         ImageBuilder builder = new ImageBuilder(ClusterImage.empty(""));
         long endOffset = snapshot.flatMap(
@@ -132,8 +151,10 @@ public final class StoredMetadata {
                 new MetadataFiles(disk, List.of(snapshot.orElseThrow())).visit(Replay.into(builder, 0));
             }
             new MetadataFiles(disk, log).visit(new Replay(applying, endOffset));
+            return true;
         } catch (InvalidRecordException gap) {
             // The log no longer reaches back to this snapshot.
+            return false;
         }
     }
 
