@@ -23,7 +23,7 @@ final class HelpTexts {
             entry("refusals_total", "Requests and connections that were refused, by the causes that status shows"),
             entry(
                     "console_request_errors_total",
-                    "The part of the errors in responses that the client ottla-console got"),
+                    "The part of the errors in responses that the clients ottla-console and ottla-command got"),
             entry(
                     "request_time_us",
                     "Time from reading the last byte of a request to its response, waiting included (TotalTimeMs)"),
