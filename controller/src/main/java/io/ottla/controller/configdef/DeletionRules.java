@@ -8,27 +8,54 @@ import java.util.stream.Stream;
  * All settings by which a topic gives up records: by retention, and by compaction.
  *
  * @param delayMs {@code ottla.delivery.delay.ms}. A record's retention begins after it
+ * @param tombstoneMs {@code delete.retention.ms}
+ * @param followsSource true for a mirror until its promotion. It judges by its own {@code tombstoneMs} whether it may have
+ *     missed a tombstone, so that value must be free to follow the source's
  */
-public record DeletionRules(RetentionLimits retention, long delayMs, boolean compacts, long compactionLagMs) {
+public record DeletionRules(
+        RetentionLimits retention,
+        long delayMs,
+        boolean compacts,
+        long compactionLagMs,
+        long tombstoneMs,
+        boolean followsSource) {
     private static final String POLICY = "cleanup.policy";
     private static final String COMPACTION_LAG = "min.compaction.lag.ms";
+    private static final String TOMBSTONE_TIME = "delete.retention.ms";
+    private static final List<String> COMPACTION_KEYS = List.of(COMPACTION_LAG, TOMBSTONE_TIME);
+
+    /** For some keys of the rules, the key whose valid values depend on it. */
+    private static final Map<String, String> COMPANIONS = Map.of(
+            COMPACTION_LAG, "max.compaction.lag.ms", OttlaConfigKeys.DELIVERY_DELAY_MS, "message.timestamp.type");
 
     /** The keys for which brokers have defaults. */
     public static final List<String> KEYS_WITH_DEFAULTS = Stream.concat(
-                    RetentionLimits.KEYS.stream(), Stream.of(COMPACTION_LAG))
+                    RetentionLimits.KEYS.stream(), COMPACTION_KEYS.stream())
             .toList();
 
     /** @param defaults a broker's value for each of the {@link #KEYS_WITH_DEFAULTS} */
     public static DeletionRules of(Map<String, String> defaults) {
-        return new DeletionRules(RetentionLimits.of(defaults), 0, false, 0).with(defaults);
+        return new DeletionRules(RetentionLimits.of(defaults), 0, false, 0, 0, false).with(defaults);
     }
 
     /** True for a key of topics that is part of the rules, and for a key of brokers that sets its default. */
     public static boolean dependOn(String key) {
         return RetentionLimits.dependOn(key)
                 || key.equals(OttlaConfigKeys.DELIVERY_DELAY_MS)
-                || key.equals(COMPACTION_LAG)
-                || BrokerConfigs.brokerKeysOfTopic(COMPACTION_LAG).contains(key);
+                || COMPACTION_KEYS.stream()
+                        .anyMatch(own -> own.equals(key)
+                                || BrokerConfigs.brokerKeysOfTopic(own).contains(key));
+    }
+
+    /**
+     * True for a key that a protected mirror may refuse to change, and for a key whose new value may be invalid without that
+     * change. For example, {@code max.compaction.lag.ms} cannot fall below the {@code min.compaction.lag.ms} that stays.
+     *
+     * @param changed all keys of the request
+     */
+    public static boolean mayHoldBackInMirror(String key, List<String> changed) {
+        return (dependOn(key) && !key.equals(TOMBSTONE_TIME))
+                || changed.stream().map(COMPANIONS::get).anyMatch(key::equals);
     }
 
     /** Returns the rules of a topic that has these as its defaults. */
@@ -39,7 +66,9 @@ public record DeletionRules(RetentionLimits retention, long delayMs, boolean com
                 own.containsKey(POLICY)
                         ? ((List<?>) RetentionLimits.parsed(POLICY, own)).contains("compact")
                         : compacts,
-                numberOr(compactionLagMs, COMPACTION_LAG, own));
+                numberOr(compactionLagMs, COMPACTION_LAG, own),
+                numberOr(tombstoneMs, TOMBSTONE_TIME, own),
+                TopicMirror.of(own).filter(mirror -> !mirror.isPromoted()).isPresent());
     }
 
     private static long numberOr(long byDefault, String key, Map<String, String> own) {
@@ -49,6 +78,7 @@ public record DeletionRules(RetentionLimits retention, long delayMs, boolean com
     /** True if these rules may delete a record that {@code before} keeps. */
     public boolean deleteMoreThan(DeletionRules before) {
         return (compacts && (!before.compacts || compactionLagMs < before.compactionLagMs))
+                || (compacts && !before.followsSource && tombstoneMs < before.tombstoneMs)
                 || !retentionWithDelay().beyond(before.retentionWithDelay()).keepAll();
     }
 

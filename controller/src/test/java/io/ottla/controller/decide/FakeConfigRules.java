@@ -13,6 +13,7 @@ public final class FakeConfigRules implements ConfigRules {
             "retention.ms", "604800000",
             "retention.bytes", "-1",
             "min.compaction.lag.ms", "0",
+            "delete.retention.ms", "86400000",
             "segment.bytes", "1073741824",
             "min.insync.replicas", "1",
             "unclean.leader.election.enable", "false");

@@ -120,6 +120,28 @@ class ProtectedRetentionTest {
         assertThat(change(ORDERS, "min.compaction.lag.ms=6000")).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"compact, 10, true", "compact, 90000000, false", "delete, 10, false"})
+    void aCompactedTopicKeepsItsTombstones(String policy, long keptMs, boolean isRefused) {
+        cluster.setTopicConfig("orders", "cleanup.policy", policy);
+
+        assertThat(change(ConfigResource.CLUSTER_DEFAULT, "log.cleaner.delete.retention.ms=" + keptMs)
+                        .isPresent())
+                .isEqualTo(isRefused);
+        assertThat(change(ORDERS, "delete.retention.ms=" + keptMs).isPresent()).isEqualTo(isRefused);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"COPYING, false", "PROMOTED, true"})
+    void aMirrorKeepsTombstonesAsLongAsItsSource(TopicMirror.State state, boolean isRefused) {
+        cluster.setTopicConfig("orders", "cleanup.policy", "compact");
+        new TopicMirror.Source("east", 0, 0, DecidingCluster.directory(1), "other")
+                .keysFor(state)
+                .forEach((key, value) -> cluster.setTopicConfig("orders", key, value));
+
+        assertThat(change(ORDERS, "delete.retention.ms=10").isPresent()).isEqualTo(isRefused);
+    }
+
     @Test
     void aDefaultCannotTurnCompactionOn() {
         assertThat(change(ConfigResource.CLUSTER_DEFAULT, "log.cleanup.policy=compact"))

@@ -89,8 +89,9 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
 
     /** A protected mirror refuses a lower retention. It still needs the other settings, such as a larger record size. */
     void copy(String name, List<AlterableConfig> edits) throws IOException {
+        List<String> keys = edits.stream().map(AlterableConfig::name).toList();
         var others = edits.stream()
-                .filter(edit -> !DeletionRules.dependOn(edit.name()))
+                .filter(edit -> !DeletionRules.mayHoldBackInMirror(edit.name(), keys))
                 .toList();
         if (change(name, edits) == ErrorCode.POLICY_VIOLATION && others.size() < edits.size()) {
             change(name, others);

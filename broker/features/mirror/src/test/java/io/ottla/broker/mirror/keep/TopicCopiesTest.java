@@ -32,6 +32,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts the requests of a round whose mirrors cannot be created or changed. */
@@ -65,22 +66,39 @@ class TopicCopiesTest {
 
     @Test
     void aRefusedRetentionStopsNoOtherSetting() throws IOException {
+        var settings = Map.of("retention.ms", "168", "max.message.bytes", "5000000", "delete.retention.ms", "10");
+
+        assertThat(copyDespiteRefusalOf("retention.ms", settings))
+                .containsExactlyInAnyOrder("max.message.bytes", "delete.retention.ms");
+    }
+
+    /** Without the refused setting, the controller would find its companion invalid, and with it the whole request. */
+    @ParameterizedTest
+    @CsvSource({
+        "min.compaction.lag.ms, max.compaction.lag.ms, 10",
+        "ottla.delivery.delay.ms, message.timestamp.type, CreateTime"
+    })
+    void aRefusedSettingHoldsBackItsCompanion(String refused, String companion, String value) throws IOException {
+        var settings = Map.of(refused, "0", companion, value, "max.message.bytes", "5000000");
+
+        assertThat(copyDespiteRefusalOf(refused, settings)).containsExactly("max.message.bytes");
+    }
+
+    /** Returns the keys of the requests that lack the refused key. */
+    private static List<String> copyDespiteRefusalOf(String refused, Map<String, String> settings) throws IOException {
         List<String> made = new ArrayList<>();
         Round round = addMissing(0, (brokerId, call) -> {
             var wanted =
                     ((IncrementalAlterConfigsRequest) call.newest()).resources().getFirst();
             var keys = wanted.configs().stream().map(edit -> edit.name()).toList();
-            boolean isRefused = keys.contains("retention.ms");
+            boolean isRefused = keys.contains(refused);
             made.addAll(isRefused ? List.of() : keys);
             var result = new IncrementalAlterConfigsResponse.AlterConfigsResourceResponse()
                     .errorCode((isRefused ? ErrorCode.POLICY_VIOLATION : ErrorCode.NONE).code());
             return new IncrementalAlterConfigsResponse().responses(List.of(result));
         });
-
-        new TopicCopies(round, new SplittableRandom(1), 0)
-                .copy("t0", Configs.setting(Map.of("retention.ms", "168", "max.message.bytes", "5000000")));
-
-        assertThat(made).containsExactly("max.message.bytes");
+        new TopicCopies(round, new SplittableRandom(1), 0).copy("t0", Configs.setting(settings));
+        return made;
     }
 
     private static Round addMissing(int count, BrokerCalls own) throws IOException {
