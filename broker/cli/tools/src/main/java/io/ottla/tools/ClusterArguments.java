@@ -48,7 +48,7 @@ final class ClusterArguments {
             "--header");
 
     // Kafka's tools also take the beginning of an option's name. kafka-cluster has short options too.
-    private static final Pattern ADDRESS = Pattern.compile("--b(=.*)?|--?bo.*");
+    private static final Pattern ADDRESS = Pattern.compile("(--b|--?bo)(=.*)?|--?boo.*");
     private static final Pattern ADDRESS_AS_PROPERTY = Pattern.compile("(--.*prop.*=)?bootstrap\\.servers=.*");
 
     /** The options that name a file of a client's settings. */

@@ -95,6 +95,7 @@ class ClusterArgumentsTest {
         "groups --group=bootstrap.servers=x,     PROD --group=bootstrap.servers=x",
         "groups --group --profile --list,        PROD --group --profile --list",
         "read a --find --help,                   PROD a --find --help",
+        "read a --csv --bom,                     PROD a --csv --bom",
         "demo --keep,                            --keep",
         "demo --profile qa,                      @q:1"
     })
