@@ -132,6 +132,19 @@ class MirrorStockTest {
     }
 
     @Test
+    void theSchemasOfAHostedRegistryHoldUpNoOtherTopic() throws Exception {
+        source.create("framed", Map.of());
+        source.send("framed", "\0\0\0\0\7first", "\0\0\0\0\7second");
+        source.send("in", "plain");
+        sites.succeed("start", "old", "--topics", "in|framed");
+        sites.awaitCopy("in");
+        sites.awaitCopy("framed");
+        promotions.refuse("hidden-schemas", "--topic", "framed");
+
+        sites.succeed("promote", "old", "--topic", "in");
+    }
+
+    @Test
     void aRegistryOfThisClusterDoesNotStandForThatOfTheSource() throws Exception {
         source.create("_schemas", Map.of("cleanup.policy", "compact"));
         mirror.create("_schemas", Map.of("cleanup.policy", "compact"));

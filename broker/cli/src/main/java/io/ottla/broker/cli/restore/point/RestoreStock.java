@@ -97,7 +97,7 @@ record RestoreStock(BrokerCalls brokers, Wish wish, Point point, Map<String, Sav
                         .filter(Standing::allowWithoutAcl)
                         .isPresent();
         var exposure = new Exposure(savedAcls, here.value(), allowsWithoutAcl, this::bringsAcls);
-        String firstStep = lacksAuthorizer ? "First set authorizer.class.name on the brokers. " : "";
+        String firstStep = lacksAuthorizer ? "First give the brokers an authorizer, by authorizer.class.name. " : "";
         Map<String, SavedTopic> fresh = new TreeMap<>(chosen);
         begun.forEach(topic -> fresh.remove(topic.name()));
         fresh.forEach((name, saved) -> exposure.of(saved.name(), name)

@@ -43,15 +43,15 @@ final class HostedSchemas {
         } catch (IOException e) {
             LOG.debug("Could not look for schemas in the mirrors of {}; trying again", round.sourceName, e);
         }
-        mirrors.stream()
-                .filter(withSigns::contains)
-                .findFirst()
-                .ifPresent(name -> round.findings.lack(Gap.Kind.HIDDEN_SCHEMAS.gap(
-                        "",
-                        mirrors,
-                        "the records of " + name + " seem to use schemas, but the source shows no topic "
-                                + SchemaTopic.NAME + " to copy them from",
-                        "Keep the registry that has them, or import them here with their ids. Then accept this gap.")));
+        List<String> users = mirrors.stream().filter(withSigns::contains).toList();
+        if (!users.isEmpty()) {
+            round.findings.lack(Gap.Kind.HIDDEN_SCHEMAS.gap(
+                    "",
+                    users,
+                    "the records of " + users.getFirst() + " seem to use schemas, but the source shows no topic "
+                            + SchemaTopic.NAME + " to copy them from",
+                    "Keep the registry that has them, or import them here with their ids. Then accept this gap."));
+        }
     }
 
     private void sample(Round round, List<String> topics) throws IOException {
