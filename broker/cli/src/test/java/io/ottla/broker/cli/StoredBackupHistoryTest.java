@@ -6,12 +6,15 @@ import io.ottla.broker.cli.backup.format.Point;
 import io.ottla.broker.cli.backup.format.SavedStock;
 import io.ottla.broker.mirror.transfer.stock.Gap;
 import io.ottla.broker.peer.client.BackupMark;
+import io.ottla.controller.team.Team;
 import io.ottla.testkit.StoredFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,13 +24,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the parts that releases 1.2.0 to 1.4.0 add to a backup. {@link BackupHistorySample}, {@link DeniedBackupSample}
- * and {@link MirrorBackupSample} made the samples, and they are never made anew.
+ * Tests the parts that releases 1.2.0 to 2.0.0 add to a backup. {@link BackupHistorySample}, {@link DeniedBackupSample},
+ * {@link MirrorBackupSample} and {@link DelayedBackupSample} made the samples, and they are never made anew.
  */
 @Tag("full")
 @Timeout(300)
 class StoredBackupHistoryTest {
     private static final String DENIALS = "denials-1.3.0.zip";
+    private static final String DELAYS = "delays-2.0.0.zip";
 
     @TempDir
     private Path folder;
@@ -162,6 +166,31 @@ class StoredBackupHistoryTest {
         String metadata = Files.readString(folder.resolve("offset-metadata.txt"));
         backup.site.commit(BackupMark.GROUP, "orders", new OffsetAndMetadata(0, metadata));
         assertThat(TwoBackupSites.status(backup)).contains("backup-gaps", "mirror-behind:old");
+    }
+
+    @Test
+    void thePointKnowsTheTeam() throws IOException {
+        useSample(DELAYS);
+
+        Point first = Point.parse(Files.readAllBytes(backup.objects("points").getFirst()));
+
+        assertThat(first.access().teams())
+                .containsExactly(
+                        new Team("pay.", "payments", OptionalInt.of(4), OptionalLong.of(5L << 30), OptionalInt.of(1)));
+    }
+
+    @Test
+    void thePointAndTheCommittedOffsetKnowThatADelayedRecordIsMissing() throws Exception {
+        useSample(DELAYS);
+
+        assertThat(backup.fail("list", "--max-age=36500d"))
+                .contains("incomplete", "up to 2 delayed records of reminders");
+        assertThat(backup.fail("restore")).contains("lacks records of reminders");
+
+        backup.site.create("reminders", Map.of());
+        String metadata = Files.readString(folder.resolve("offset-metadata.txt"));
+        backup.site.commit(BackupMark.GROUP, "reminders", new OffsetAndMetadata(0, metadata));
+        assertThat(TwoBackupSites.status(backup)).contains("backup-gaps", "delayed:reminders");
     }
 
     /** Puts the sample of a later release in the place of the sample of 1.2.0. */

@@ -22,11 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests folders that {@code ottla init} of a release has written for one host, and then extended by another. The folder
- * of 1.3.0 also has racks and the options of the service. {@link #main} made the samples, and they are never made anew.
+ * of 1.3.0 also has racks and the options of the service, and that of 2.0.0 has other settings.
+ * {@link #main} made the samples, and they are never made anew.
  * They lack the files with private keys, so each test adds a new authority. Their passwords belong to no other cluster.
  */
 @Tag("full")
@@ -101,8 +103,22 @@ class StoredInitTest {
                 .contains("User=kafka", "WorkingDirectory=/srv/kafka", "ExecStart=/usr/bin/ottla start");
     }
 
+    /** An added host gets each setting in which the stored hosts differ from this release's template. */
     @ParameterizedTest
-    @ValueSource(strings = {"1.2.0", "1.3.0"})
+    @CsvSource({"1.3.0, , 1", "2.0.0, false, "})
+    void anAddedHostGetsTheSettingsOfTheStoredHosts(String release, String createsTopics, String replicas)
+            throws Exception {
+        unpack(release);
+
+        site.succeed("--add 127.0.0.3 --racks west");
+
+        Map<String, String> added = keysOf("127.0.0.3/server.properties");
+        assertThat(added.get("auto.create.topics.enable")).isEqualTo(createsTopics);
+        assertThat(added.get("default.replication.factor")).isEqualTo(replicas);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.2.0", "1.3.0", "2.0.0"})
     void theFounderStartsAfterARenewalAndKnowsItsAdministrator(String release) throws Exception {
         unpack(release);
         site.succeed("--renew");
