@@ -1,5 +1,11 @@
 package io.ottla.broker.cli;
 
+import io.ottla.wire.message.DescribeAclsResponse;
+import io.ottla.testkit.FreePorts;
+import io.ottla.wire.api.ErrorCode;
+import java.util.stream.Stream;
+import java.util.HashMap;
+import java.util.Iterator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.testkit.Await;
@@ -109,6 +115,29 @@ class ExposedCopiesTest {
 
             assertThat(start.exitCode()).as(start.toString()).isEqualTo(wantsNoAcls ? 0 : 1);
             assertThat(start.err().contains("authorizer.class.name")).isNotEqualTo(wantsNoAcls);
+        }
+    }
+
+    @Test
+    void aMirrorInAClusterWithoutAnAuthorizerNeedsConsentIfTheSourceHidesItsAcls() throws Exception {
+        int port = FreePorts.pick();
+        try (var proxy = new SourceProxy(port);
+                var sites = new MirrorSites(
+                        Map.of("listeners", "PLAINTEXT://127.0.0.1:" + port, "advertised.listeners", "PLAINTEXT://" + proxy.address()),
+                        Map.of(),
+                        Map.of("ottla.defaults", "ottla"))) {
+            sites.source.create("salaries", Map.of());
+            proxy.changesCommands = true;
+            proxy.answers = response -> {
+                if (response instanceof DescribeAclsResponse acls) {
+                    acls.errorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code());
+                }
+            };
+
+            CommandRun start = sites.run("start", "old", "--topics", "salaries");
+
+            assertThat(start.exitCode()).as(start.toString()).isEqualTo(1);
+            assertThat(start.err()).contains("ACLs cannot be read", "authorizer.class.name");
         }
     }
 

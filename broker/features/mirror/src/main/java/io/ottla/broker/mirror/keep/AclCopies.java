@@ -1,5 +1,7 @@
 package io.ottla.broker.mirror.keep;
 
+import io.ottla.broker.peer.client.Nodes;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.broker.config.OpenDoors;
 import io.ottla.broker.mirror.transfer.stock.Exposure;
 import io.ottla.broker.mirror.transfer.stock.HiddenNames;
@@ -54,15 +56,20 @@ final class AclCopies {
                 || topics.stream().noneMatch(name -> !withAcls || LetterTopics.includes(name))) {
             return exposed;
         }
-        Reply<List<Acl>> there = HiddenNames.aclsOf(round.source);
+        Reply<List<Acl>> there = aclsIfShown(round.source);
+        String advice = isOpen
+                ? "Set authorizer.class.name on the brokers here, to the empty value if you want no ACLs"
+                : "Create such ACLs here, or add " + (withAcls ? "that topic" : "--acls") + " to 'ottla mirror start'";
+        if (isOpen && !there.isOk() && there.error() != ErrorCode.SECURITY_DISABLED) {
+            round.problem("the source's ACLs cannot be read (" + there.reason()
+                    + "), and each client here could read its topics. " + advice);
+            return new TreeSet<>(topics);
+        }
         var exposure = new Exposure(
                 there.value(),
                 isOpen ? List.of() : all(round.own, "here"),
                 isOpen || policy.get().allowWithoutAcl(),
                 (name, same) -> withAcls && (topics.contains(name) || round.follows(name)));
-        String advice = isOpen
-                ? "Set authorizer.class.name on the brokers here, to the empty value if you want no ACLs"
-                : "Create such ACLs here, or add " + (withAcls ? "that topic" : "--acls") + " to 'ottla mirror start'";
         for (String name : topics) {
             exposure.of(name, name).ifPresent(sentence -> {
                 exposed.add(name);
@@ -70,6 +77,19 @@ final class AclCopies {
             });
         }
         return exposed;
+    }
+
+    /**
+     * A source that lacks the request may close the connection, which looks like an outage. So a failure counts only if
+     * the source responds to another request, and then fails again.
+     */
+    private static Reply<List<Acl>> aclsIfShown(BrokerCalls source) throws IOException {
+        Reply<List<Acl>> first = HiddenNames.aclsOf(source);
+        if (first.error() != ErrorCode.UNKNOWN_SERVER_ERROR) {
+            return first;
+        }
+        var _ = Nodes.versions(source);
+        return HiddenNames.aclsOf(source);
     }
 
     /** Returns false after an error, which it notes as a problem. */
