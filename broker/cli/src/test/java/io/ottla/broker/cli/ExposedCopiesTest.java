@@ -1,14 +1,11 @@
 package io.ottla.broker.cli;
 
-import io.ottla.wire.message.DescribeAclsResponse;
-import io.ottla.testkit.FreePorts;
-import io.ottla.wire.api.ErrorCode;
-import java.util.stream.Stream;
-import java.util.HashMap;
-import java.util.Iterator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.testkit.Await;
+import io.ottla.testkit.FreePorts;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.DescribeAclsResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +120,11 @@ class ExposedCopiesTest {
         int port = FreePorts.pick();
         try (var proxy = new SourceProxy(port);
                 var sites = new MirrorSites(
-                        Map.of("listeners", "PLAINTEXT://127.0.0.1:" + port, "advertised.listeners", "PLAINTEXT://" + proxy.address()),
+                        Map.of(
+                                "listeners",
+                                "PLAINTEXT://127.0.0.1:" + port,
+                                "advertised.listeners",
+                                "PLAINTEXT://" + proxy.address()),
                         Map.of(),
                         Map.of("ottla.defaults", "ottla"))) {
             sites.source.create("salaries", Map.of());

@@ -1,12 +1,11 @@
 package io.ottla.broker.mirror.keep;
 
-import io.ottla.broker.peer.client.Nodes;
-import io.ottla.wire.api.ErrorCode;
 import io.ottla.broker.config.OpenDoors;
 import io.ottla.broker.mirror.transfer.stock.Exposure;
 import io.ottla.broker.mirror.transfer.stock.HiddenNames;
 import io.ottla.broker.peer.client.Acls;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.text.Names;
 import io.ottla.controller.access.AccessKeys;
@@ -14,6 +13,7 @@ import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.Hosts;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.image.LetterTopics;
+import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

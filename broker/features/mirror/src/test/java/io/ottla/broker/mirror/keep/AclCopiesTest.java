@@ -1,48 +1,28 @@
 package io.ottla.broker.mirror.keep;
 
-import io.ottla.controller.access.Operation;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.ottla.broker.data.partition.ClusterView;
-import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.peer.client.BrokerCalls;
-import io.ottla.broker.peer.client.Configs;
+import io.ottla.controller.access.Acl;
+import io.ottla.controller.access.Operation;
+import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
-import io.ottla.controller.image.ConfigResource;
-import io.ottla.controller.image.ImageBuilder;
 import io.ottla.storage.producer.ProducerSettings;
-import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
-import io.ottla.wire.message.CreateTopicsResponse;
-import io.ottla.wire.message.CreateTopicsResponse.CreatableTopicResult;
-import io.ottla.wire.message.DescribeConfigsResponse;
-import io.ottla.wire.message.DescribeConfigsResponse.DescribeConfigsResult;
-import io.ottla.wire.message.IncrementalAlterConfigsRequest;
-import io.ottla.wire.message.IncrementalAlterConfigsResponse;
-import io.ottla.wire.message.MetadataResponse;
-import io.ottla.wire.message.MetadataResponse.MetadataResponseBroker;
-import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;
-import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
-import io.ottla.wire.record.metadata.ConfigRecord;
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.SplittableRandom;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.wire.message.ApiVersionsResponse;
 import io.ottla.wire.message.DescribeAclsRequest;
 import io.ottla.wire.message.DescribeAclsResponse;
 import io.ottla.wire.message.DescribeAclsResponse.AclDescription;
 import io.ottla.wire.message.DescribeAclsResponse.DescribeAclsResource;
+import io.ottla.wire.message.MetadataResponse;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import io.ottla.controller.access.Acl;
-import io.ottla.controller.access.ResourceKind;
+import org.junit.jupiter.api.Test;
 
 /** Tests that a failed request is not taken for a source without ACLs. The source denies a user the topic. */
 class AclCopiesTest {
@@ -75,13 +55,21 @@ class AclCopiesTest {
         };
         BrokerCalls own = (brokerId, call) -> new DescribeAclsResponse();
         var view = ClusterView.empty(
-                1, new Uuid(1, 1), BrokerConfigs.of(OPEN_WITHOUT_ACL), ProducerSettings.DEFAULTS, ClusterImage.empty("here"));
+                1,
+                new Uuid(1, 1),
+                BrokerConfigs.of(OPEN_WITHOUT_ACL),
+                ProducerSettings.DEFAULTS,
+                ClusterImage.empty("here"));
         var round = new Round("old", view, own, source, new MetadataResponse().clusterId("there"));
         return AclCopies.findExposed(round, Set.of("salaries"), false);
     }
 
     private static DescribeAclsResponse denial() {
-        var acl = new AclDescription().principal("User:eve").host("*").operation(Operation.READ.code()).permissionType(Acl.DENY);
+        var acl = new AclDescription()
+                .principal("User:eve")
+                .host("*")
+                .operation(Operation.READ.code())
+                .permissionType(Acl.DENY);
         var topic = new DescribeAclsResource()
                 .resourceType(ResourceKind.TOPIC.code())
                 .resourceName("salaries")
