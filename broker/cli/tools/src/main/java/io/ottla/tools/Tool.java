@@ -27,7 +27,9 @@ public final class Tool {
                    ottla topics alter NAME... [-p PARTITIONS] [--unset KEY] [KEY=VALUE...]
                    ottla topics list
                    ottla topics describe NAME...
+                   ottla topics empty NAME...
                    ottla topics delete NAME...
+                   ottla topics undelete NAME [KEY=VALUE...]
 
             Each of these has a help of its own, such as 'ottla topics create --help'.
             """;
