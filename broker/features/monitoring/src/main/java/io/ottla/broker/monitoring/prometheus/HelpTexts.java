@@ -126,7 +126,7 @@ final class HelpTexts {
             entry("backup_max_age_ms", "Age above which the newest backup is too old"),
             entry("group_lag_records", "Records that the group has not committed, in all partitions of the topic"),
             entry("group_lag_ms", "Age of the oldest record that the group has not committed"),
-            entry("finding", "Findings of this kind that ottla status has for the cluster"),
+            entry("finding", "Findings of this kind that ottla status has. Those of a team also have the label owner"),
             entry(
                     "findings_complete",
                     "1 if the last survey for the findings has seen the whole cluster, and 0 otherwise"),
