@@ -25,7 +25,7 @@ final class Offer {
     static Set<String> subjects(Shell shell) throws IOException {
         Set<String> subjects = new TreeSet<>();
         subjects.addAll(routes("GET ", "Api.java", SWITCHED));
-        subjects.addAll(routes("POST ", "Api.java", "kind[(][)][.]equals[(]\"([^\"]+)\""));
+        subjects.addAll(routes("POST ", "Posts.java", "kind[(][)][.]equals[(]\"([^\"]+)\""));
         subjects.addAll(routes("POST ", "action/Actions.java", SWITCHED));
         subjects.addAll(routes("POST ", "Entrance.java", PATH));
         subjects.addAll(routes("GET ", "LiveAnswers.java", PATH));

@@ -15,7 +15,7 @@ class CostlyRoutesAreCompleteTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             Api.java            ; GET  ; "([^"]+)"(?=(?:, "[^"]+")* ->)
-            Api.java            ; POST ; kind[(][)][.]equals[(]"([^"]+)"
+            Posts.java          ; POST ; kind[(][)][.]equals[(]"([^"]+)"
             action/Actions.java ; POST ; "([^"]+)"(?=(?:, "[^"]+")* ->)
             Entrance.java       ; POST ; = "(/[^"]+)"
             LiveAnswers.java    ; GET  ; = "(/[^"]+)"
