@@ -100,6 +100,10 @@ final class CommandCases {
                         site -> site.ottla("topics alter "
                                 + batch(site, site.stock().addBatch()) + " retention.ms=30d --partitions 2 --force")),
                 new Case(
+                        "topics empty",
+                        site -> site.ottla("topics empty --force "
+                                + batch(site, site.stock().addBatch()))),
+                new Case(
                         "topics delete",
                         site -> site.ottla("topics delete --force "
                                 + batch(site, site.stock().addBatch()))),
