@@ -1,5 +1,6 @@
 package io.ottla.controller.configdef;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -9,8 +10,8 @@ import java.util.stream.Stream;
  *
  * @param delayMs {@code ottla.delivery.delay.ms}. A record's retention begins after it
  * @param tombstoneMs {@code delete.retention.ms}
- * @param followsSource true for a mirror until its promotion. It judges by its own {@code tombstoneMs} whether it may have
- *     missed a tombstone, so that value must be free to follow the source's
+ * @param followsSource true for a mirror until its promotion. It judges by its own {@code compacts} and {@code tombstoneMs}
+ *     whether it may have missed a tombstone, so both must be free to follow the source's
  */
 public record DeletionRules(
         RetentionLimits retention,
@@ -48,14 +49,22 @@ public record DeletionRules(
     }
 
     /**
-     * True for a key that a protected mirror may refuse to change, and for a key whose new value may be invalid without that
-     * change. For example, {@code max.compaction.lag.ms} cannot fall below the {@code min.compaction.lag.ms} that stays.
-     *
-     * @param changed all keys of the request
+     * Splits a change that a protected mirror has refused into parts that can succeed one by one. The first part has the
+     * keys that are never refused, if any. A key stays with its companion: {@code max.compaction.lag.ms}, for example, cannot fall
+     * below a {@code min.compaction.lag.ms} that stays. The policy comes last, so that it finds its limits in place.
      */
-    public static boolean mayHoldBackInMirror(String key, List<String> changed) {
-        return (dependOn(key) && !key.equals(TOMBSTONE_TIME))
-                || changed.stream().map(COMPANIONS::get).anyMatch(key::equals);
+    public static List<List<String>> partsForMirror(List<String> changed) {
+        List<List<String>> refusable = changed.stream()
+                .filter(key -> dependOn(key) && !key.equals(TOMBSTONE_TIME))
+                .sorted(Comparator.comparing(POLICY::equals))
+                .map(key -> changed.stream()
+                        .filter(each -> each.equals(key) || each.equals(COMPANIONS.get(key)))
+                        .toList())
+                .toList();
+        List<String> others = changed.stream()
+                .filter(key -> refusable.stream().noneMatch(part -> part.contains(key)))
+                .toList();
+        return Stream.concat(Stream.of(others), refusable.stream()).toList();
     }
 
     /** Returns the rules of a topic that has these as its defaults. */
@@ -77,8 +86,8 @@ public record DeletionRules(
 
     /** True if these rules may delete a record that {@code before} keeps. */
     public boolean deleteMoreThan(DeletionRules before) {
-        return (compacts && (!before.compacts || compactionLagMs < before.compactionLagMs))
-                || (compacts && !before.followsSource && tombstoneMs < before.tombstoneMs)
+        return (compacts && before.compacts && compactionLagMs < before.compactionLagMs)
+                || (compacts && !before.followsSource && (!before.compacts || tombstoneMs < before.tombstoneMs))
                 || !retentionWithDelay().beyond(before.retentionWithDelay()).keepAll();
     }
 

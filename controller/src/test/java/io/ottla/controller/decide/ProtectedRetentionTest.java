@@ -142,6 +142,16 @@ class ProtectedRetentionTest {
         assertThat(change(ORDERS, "delete.retention.ms=10").isPresent()).isEqualTo(isRefused);
     }
 
+    @ParameterizedTest
+    @CsvSource({"COPYING, false", "PROMOTING, false", "PROMOTED, true"})
+    void aMirrorMayBeginToCompactUntilItsPromotion(TopicMirror.State state, boolean isRefused) {
+        new TopicMirror.Source("east", 0, 0, DecidingCluster.directory(1), "other")
+                .keysFor(state)
+                .forEach((key, value) -> cluster.setTopicConfig("orders", key, value));
+
+        assertThat(change(ORDERS, "cleanup.policy=compact").isPresent()).isEqualTo(isRefused);
+    }
+
     @Test
     void aDefaultCannotTurnCompactionOn() {
         assertThat(change(ConfigResource.CLUSTER_DEFAULT, "log.cleanup.policy=compact"))

@@ -87,22 +87,38 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
         }
     }
 
-    /** A protected mirror refuses a lower retention. It still needs the other settings, such as a larger record size. */
+    /** A protected mirror refuses a lower limit. It still needs the other settings, such as a longer retention. */
     void copy(String name, List<AlterableConfig> edits) throws IOException {
-        List<String> keys = edits.stream().map(AlterableConfig::name).toList();
-        var others = edits.stream()
-                .filter(edit -> !DeletionRules.mayHoldBackInMirror(edit.name(), keys))
-                .toList();
-        if (change(name, edits) == ErrorCode.POLICY_VIOLATION && others.size() < edits.size()) {
-            change(name, others);
+        Reply<Void> whole = change(name, edits);
+        noteFailure(name, whole);
+        if (whole.error() != ErrorCode.POLICY_VIOLATION) {
+            return;
+        }
+        var parts = DeletionRules.partsForMirror(
+                edits.stream().map(AlterableConfig::name).toList());
+        // Only the protection ensures that a limit does no harm without the others, as after the refusal of a plug-in.
+        int count = round.view.settingsOf(name).isProtected() ? parts.size() : 1;
+        for (List<String> keys : parts.subList(0, count)) {
+            if (keys.size() < edits.size()) {
+                Reply<Void> reply = change(
+                        name,
+                        edits.stream()
+                                .filter(edit -> keys.contains(edit.name()))
+                                .toList());
+                if (reply.error() != whole.error()) {
+                    noteFailure(name, reply);
+                }
+            }
         }
     }
 
-    private ErrorCode change(String name, List<AlterableConfig> edits) throws IOException {
-        if (edits.isEmpty()) {
-            return ErrorCode.NONE;
-        }
-        Reply<Void> changed = Configs.change(round.own, ConfigResource.topic(name), edits, false);
+    private Reply<Void> change(String name, List<AlterableConfig> edits) throws IOException {
+        return edits.isEmpty()
+                ? Reply.of(ErrorCode.NONE.code(), null)
+                : Configs.change(round.own, ConfigResource.topic(name), edits, false);
+    }
+
+    private void noteFailure(String name, Reply<Void> changed) {
         if (!changed.isOk()) {
             round.failed(
                     changed,
@@ -112,7 +128,6 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
                             "cannot change the settings of " + name + ": " + changed.reason(),
                             "Change the setting that is refused at the source, or the one that it conflicts with here."));
         }
-        return changed.error();
     }
 
     /** The mirror gets a new id. With the source's, a leftover folder of an earlier mirror would pass for a replica. */
