@@ -25,6 +25,12 @@ final class CopiedBatches {
 
     private static final Logger LOG = LoggerFactory.getLogger(CopiedBatches.class);
 
+    /** Within this time, the keeper copies the source's settings twice. */
+    private static final long SETTINGS_WAIT_MS = 60_000;
+
+    /** After this time, a further gap waits for the settings again. */
+    private static final long SETTINGS_TRUSTED_MS = 3_600_000;
+
     private final Partition partition;
     private final Lag lag;
 
@@ -33,6 +39,9 @@ final class CopiedBatches {
 
     /** The last time at which the log had no record that a tombstone could concern. */
     private long emptyMs = Long.MIN_VALUE / 2;
+
+    /** The time at which a gap last began to wait for the source's settings. */
+    private long lateGapMs = Long.MIN_VALUE / 2;
 
     private long missedOffsets;
     private long skippedOffsets;
@@ -195,7 +204,7 @@ final class CopiedBatches {
         Optional<Setback> setback = skipTo(Math.min(sourceStart, batch.baseOffset()), nowMs);
         if (setback.isEmpty() && batch.nextOffset() - end() > batch.recordCount()) {
             // A start takes a gap in a log without compaction for damage.
-            setback = compacts() ? refusalOfGap(nowMs) : fill(batch.baseOffset(), nowMs);
+            setback = compacts() ? refusalOfGap(nowMs) : awaitSettings(nowMs).or(() -> fill(batch.baseOffset(), nowMs));
         }
         isFresh &= setback.isPresent();
         setback = setback.or(() -> append(batch.bytes(), batch.isControl(), nowMs));
@@ -221,6 +230,22 @@ final class CopiedBatches {
         return isRecent
                 ? Optional.empty()
                 : Optional.of(new Setback.Stop(StopReason.STALE, "records after offset " + end() + " are gone"));
+    }
+
+    /**
+     * Delays the passing of a gap that a compacted mirror would refuse. The source may have turned compaction on during an
+     * outage, and its records arrive sooner than its settings.
+     */
+    private Optional<Setback> awaitSettings(long nowMs) {
+        if (refusalOfGap(nowMs).isEmpty()) {
+            return Optional.empty();
+        }
+        if (Math.abs(nowMs - lateGapMs) >= SETTINGS_TRUSTED_MS) {
+            lateGapMs = nowMs;
+        }
+        return Math.abs(nowMs - lateGapMs) < SETTINGS_WAIT_MS
+                ? Setback.fault("it waits for the source's settings, which may explain a gap after offset " + end())
+                : Optional.empty();
     }
 
     /** Moves the log's end past compacted offsets at the source's end. */
