@@ -138,6 +138,7 @@ public final class Keeper {
         }
         found = found == null ? new Found(KeeperReport.BEFORE_FIRST_ROUND, OptionalLong.empty()) : found;
         if (isStockWanted.getAndSet(false)) {
+            hostedSchemas.renew();
             hurry(nowMs);
         }
         if (nowMs >= roundDueMs || orders.isPromoting()) {
