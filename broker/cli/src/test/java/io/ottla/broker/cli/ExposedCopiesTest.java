@@ -69,6 +69,34 @@ class ExposedCopiesTest {
         }
     }
 
+    /** Copies would number topics times patterns, and would outlast the removal of a pattern. */
+    @Test
+    void aPatternThatStillCoversARestoredTopicIsNotCopied() throws Exception {
+        var prefixed = new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "sal", PatternType.PREFIXED),
+                new AccessControlEntry("User:eve", "*", AclOperation.READ, AclPermissionType.DENY));
+        try (var backup = new BackupSite(folder, CLOSED)) {
+            backup.site.create("salaries", Map.of());
+            backup.site.admin.createAcls(List.of(prefixed)).all().get();
+            add(backup.site, AclPermissionType.ALLOW, "User:*", "*");
+            backup.succeed("create");
+
+            assertThat(backup.succeed("restore", "--topic", "salaries=salaries-before", "--acls"))
+                    .doesNotContainPattern("Restored \\d+ ACL");
+            assertThat(backup.succeed("restore", "--topic", "salaries=before", "--acls"))
+                    .contains("Restored 1 ACL.");
+
+            var denial = new AclBinding(
+                    new ResourcePattern(ResourceType.TOPIC, "before", PatternType.LITERAL), prefixed.entry());
+            Await.until(() -> !backup.site
+                    .admin
+                    .describeAcls(denial.toFilter())
+                    .values()
+                    .get()
+                    .isEmpty());
+        }
+    }
+
     @Test
     void aRestoreLeavesNoGuardedTopicOpenToAll() throws Exception {
         try (var backup = new BackupSite(folder, OPEN_WITHOUT_ACL)) {

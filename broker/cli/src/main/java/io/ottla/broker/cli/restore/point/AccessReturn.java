@@ -23,6 +23,7 @@ import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,6 +31,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Adds the saved ACLs, quotas and teams, if the user has asked for them. It removes and replaces none. */
@@ -38,17 +40,14 @@ record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
             EnumSet.of(ErrorCode.INVALID_REQUEST, ErrorCode.UNSUPPORTED_VERSION);
 
     void run(SavedAccess saved) throws IOException, InterruptedException {
-        List<Acl> acls = chosenAmong(saved.acls().orElse(List.of()));
         List<Quotas.Change> quotas = saved.quotas().orElse(List.of());
         if ((wish.has(Wish.Option.ACLS) && saved.acls().isEmpty())
                 || (wish.has(Wish.Option.QUOTAS) && saved.quotas().isEmpty())) {
             throw new LastingException(
                     "the point lacks the ACLs or quotas that you ask for, since its cluster did not tell them");
         }
-        if (wish.has(Wish.Option.ACLS) && !acls.isEmpty()) {
-            job.insist(() -> LastingException.check("create ACLs", Acls.all(brokers)));
-            job.insist(() -> requireRanges(acls));
-        }
+        List<Acl> chosen = chosenAmong(saved.acls().orElse(List.of()));
+        List<Acl> acls = wish.has(Wish.Option.ACLS) && !chosen.isEmpty() ? job.ask(() -> plan(chosen)) : chosen;
         if (wish.has(Wish.Option.QUOTAS) && !quotas.isEmpty()) {
             job.insist(() -> add(quotas, true));
         }
@@ -139,25 +138,50 @@ record AccessReturn(BrokerCalls brokers, Job job, Wish wish) {
         }
     }
 
-    /**
-     * A named topic gets each ACL that held for it, for its own name alone. Other topics keep their rights. Without
-     * {@code --acls}, the ACLs are only counted, so the saved ones stand for their copies.
-     */
+    /** Returns the saved ACLs that concern the restored topics. */
     private List<Acl> chosenAmong(List<Acl> saved) {
-        if (wish.topics().isEmpty()) {
-            return saved.stream().distinct().toList();
+        var newNames = newNames(wish.topics().keySet().stream());
+        return saved.stream()
+                .filter(acl ->
+                        wish.topics().isEmpty() || !matchedBy(acl, newNames).isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the ACLs to create, and refuses a cluster that cannot take them. */
+    private List<Acl> plan(List<Acl> chosen) throws IOException {
+        List<Acl> present = LastingException.check("create ACLs", Acls.all(brokers));
+        List<Acl> acls = wish.topics().isEmpty() ? chosen : copiesOf(chosen, Set.copyOf(present));
+        requireRanges(acls);
+        return acls;
+    }
+
+    /**
+     * A named topic gets each ACL that held for it, for its own name alone, so other topics keep their rights. A prefix
+     * or wildcard that is present, and covers the new name too, needs no copy.
+     */
+    private List<Acl> copiesOf(List<Acl> chosen, Set<Acl> present) {
+        var all = newNames(wish.topics().keySet().stream());
+        var renamed = newNames(wish.topics().keySet().stream()
+                .filter(name -> !name.equals(wish.topics().get(name))));
+        Set<Acl> copies = new LinkedHashSet<>();
+        for (Acl acl : chosen) {
+            boolean isPrefix = acl.patternType() == Acl.PREFIXED;
+            boolean isWildcard = !isPrefix && acl.resourceName().equals(Acl.WILDCARD);
+            if (!present.contains(acl) || !isWildcard) {
+                boolean isPresentPrefix = isPrefix && present.contains(acl);
+                matchedBy(acl, isPresentPrefix ? renamed : all).values().stream()
+                        .flatMap(List::stream)
+                        .filter(name -> !isPresentPrefix || !name.startsWith(acl.resourceName()))
+                        .forEach(name -> copies.add(forTopic(acl, name)));
+            }
         }
-        NavigableMap<String, List<String>> newNames = new TreeMap<>();
-        wish.topics()
-                .forEach((name, savedName) -> newNames.computeIfAbsent(savedName, _ -> new ArrayList<>())
-                        .add(name));
-        Stream<Acl> chosen = wish.has(Wish.Option.ACLS)
-                ? saved.stream()
-                        .flatMap(acl -> matchedBy(acl, newNames).values().stream()
-                                .flatMap(List::stream)
-                                .map(name -> forTopic(acl, name)))
-                : saved.stream().filter(acl -> !matchedBy(acl, newNames).isEmpty());
-        return chosen.distinct().toList();
+        return List.copyOf(copies);
+    }
+
+    /** Groups names in the cluster by their names in the backup. */
+    private NavigableMap<String, List<String>> newNames(Stream<String> names) {
+        return names.collect(Collectors.groupingBy(wish.topics()::get, TreeMap::new, Collectors.toList()));
     }
 
     /** Returns a view of the topics that an ACL is about. */
