@@ -14,8 +14,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -29,27 +31,46 @@ public final class BackupCosts {
     private static final double MEGABYTES = Backlog.RECORDS / 1e6 * Backlog.RECORD_BYTES;
 
     private final Figures figures = new Figures();
+    private final long startedNs = System.nanoTime();
     private final Path folder;
+    private final boolean comparesWithMirrorMaker;
 
-    private BackupCosts(Path folder) {
+    private BackupCosts(Path folder, boolean comparesWithMirrorMaker) {
         this.folder = folder;
+        this.comparesWithMirrorMaker = comparesWithMirrorMaker;
     }
 
-    /** @param arguments the number of rounds, or none */
+    /** @param arguments the number of rounds, {@code --many} and {@code --alone}; each may be left out */
     public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
-        int rounds = arguments.length == 0 ? USUAL_ROUNDS : Integer.parseInt(arguments[0]);
+        List<String> words = new ArrayList<>(List.of(arguments));
+        boolean isOnlyMany = words.remove("--many");
+        boolean isAlone = words.remove("--alone");
+        if (words.size() > 1) {
+            throw new IllegalArgumentException("usage: bench/backup [ROUNDS] [--many] [--alone]");
+        }
+        int rounds = words.isEmpty() ? USUAL_ROUNDS : Integer.parseInt(words.getFirst());
         new Launcher(Installation.ottlaHome()).prepare();
         Path folder = Files.createTempDirectory("ottla-bench");
-        new BackupCosts(folder).run(rounds);
+        var costs = new BackupCosts(folder, !isAlone);
+        if (!isOnlyMany) {
+            costs.runWithFewPartitions(rounds);
+        }
+        costs.runWithManyPartitions(rounds);
+        System.out.print(costs.figures.table());
         TemporaryFolders.delete(List.of(folder));
     }
 
-    private void run(int rounds) throws IOException, InterruptedException, ExecutionException {
+    private void runWithFewPartitions(int rounds) throws IOException, InterruptedException, ExecutionException {
+        tell("filling 6 partitions");
         try (Backlog source = new Backlog(folder.resolve("kafka"))) {
             for (int round = 0; round < rounds; round++) {
                 turn("6 partitions: ", source.broker);
             }
         }
+    }
+
+    private void runWithManyPartitions(int rounds) throws IOException, InterruptedException, ExecutionException {
+        tell("filling 10,000 partitions");
         try (Target source = TargetKind.OTTLA.create(TargetSettings.in(folder.resolve("many")))) {
             source.start();
             fillManyPartitions(source);
@@ -57,10 +78,15 @@ public final class BackupCosts {
                 turn("10,000 partitions: ", source);
             }
         }
-        System.out.print(figures.table());
+    }
+
+    /** Shows where the time goes, also in a run that is interrupted. */
+    private void tell(String step) {
+        System.err.println(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedNs) + " s: " + step);
     }
 
     private double rateOfMirrorMaker(Target source) throws IOException, InterruptedException {
+        tell("copying by MirrorMaker");
         Path ofTurn = Files.createTempDirectory(folder, "turn");
         Figures measured = new Figures();
         settleDisk();
@@ -70,32 +96,36 @@ public final class BackupCosts {
     }
 
     private void turn(String title, Target source) throws IOException, InterruptedException {
-        double copierRate = rateOfMirrorMaker(source);
         Path ofTurn = Files.createTempDirectory(folder, "turn");
         Path store = ofTurn.resolve("store");
         BackupCommand backup = BackupCommand.at(store.toString());
-        addRate(title + "backup", seconds(backup.on(source.bootstrap()), "create"), copierRate);
+        addRate(title + "backup", seconds(backup.on(source.bootstrap()), "create"));
         long objects = objectsIn(store);
         figures.add(title + "run without news, s", TargetKind.OTTLA, seconds(backup.on(source.bootstrap()), "create"));
         figures.add(title + "run without news, objects", TargetKind.OTTLA, (double) (objectsIn(store) - objects));
         try (Target target = TargetKind.OTTLA.create(TargetSettings.in(ofTurn.resolve("target")))) {
             target.start();
-            addRate(title + "restore", seconds(backup.on(target.bootstrap()), "restore"), copierRate);
+            addRate(title + "restore", seconds(backup.on(target.bootstrap()), "restore"));
             requireAllRecords(target);
             target.kill();
         }
         TemporaryFolders.delete(List.of(ofTurn));
-        System.err.println("after a turn:\n" + figures.table());
+        System.err.println("after Ottla's turn:\n" + figures.table());
+        if (comparesWithMirrorMaker) {
+            double copierRate = rateOfMirrorMaker(source);
+            figures.add(title + "backup, MB/s", TargetKind.REFERENCE, copierRate);
+            figures.add(title + "restore, MB/s", TargetKind.REFERENCE, copierRate);
+        }
     }
 
-    private void addRate(String name, double seconds, double copierRate) {
+    private void addRate(String name, double seconds) {
         figures.add(name + ", MB/s", TargetKind.OTTLA, MEGABYTES / seconds);
-        figures.add(name + ", MB/s", TargetKind.REFERENCE, copierRate);
     }
 
     /** The time of the whole command, with the start of its JVM. */
     private double seconds(BackupCommand backup, String step) {
         settleDisk();
+        tell("ottla backup " + step);
         long begunNs = System.nanoTime();
         backup.run(step);
         return (System.nanoTime() - begunNs) / 1e9;
