@@ -133,22 +133,34 @@ final class PartitionQueue {
     /** A leader refuses a whole batch for one record. The other records then go out again. */
     private void refused(ErrorCode error, ProduceResponse.PartitionProduceResponse response) {
         boolean isTooLarge = error == ErrorCode.MESSAGE_TOO_LARGE || error == ErrorCode.RECORD_LIST_TOO_LARGE;
-        if (!response.recordErrors().isEmpty() && mayRegroup()) {
+        if (mayBeStored(error)) {
+            failOpenBatch(
+                    ErrorCode.REQUEST_TIMED_OUT,
+                    "Partition " + partition + " has not acknowledged the record, but may have it."
+                            + " The last attempt for its batch has failed: " + obstacle);
+        } else if (!response.recordErrors().isEmpty()) {
             response.recordErrors()
                     .forEach(fault -> receipts[open.get(fault.batchIndex())] =
                             new Receipt.Failed(error, reasonFor(error, fault.batchIndexErrorMessage())));
-        } else if (isTooLarge && open.size() > 1 && mayRegroup()) {
+        } else if (isTooLarge && open.size() > 1) {
             batchBytesMax = openBytes / 2;
         } else {
-            var failure = new Receipt.Failed(error, obstacle);
-            open.forEach(index -> receipts[index] = failure);
+            failOpenBatch(error, obstacle);
         }
         closeBatch();
     }
 
-    /** An earlier attempt may be stored, if the topic's rules have changed since. Another batch would double it. */
-    private boolean mayRegroup() {
-        return attempts == 1;
+    /**
+     * A leader checks a batch before it looks for a repetition. So an earlier attempt may be stored, if the topic's rules
+     * have changed since, and another batch would double it. An internal error may come after the append.
+     */
+    private boolean mayBeStored(ErrorCode error) {
+        return attempts > 1 || error == ErrorCode.UNKNOWN_SERVER_ERROR;
+    }
+
+    private void failOpenBatch(ErrorCode error, String message) {
+        var failure = new Receipt.Failed(error, message);
+        open.forEach(index -> receipts[index] = failure);
     }
 
     /** Puts the records without a receipt back in front. */

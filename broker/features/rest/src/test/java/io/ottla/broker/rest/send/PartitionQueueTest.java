@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class PartitionQueueTest {
     private final Receipt[] receipts = new Receipt[3];
@@ -88,6 +90,39 @@ class PartitionQueueTest {
 
         assertThat(queue.isDone()).isTrue();
         assertThat(receipts).hasOnlyElementsOfType(Receipt.Failed.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"INVALID_RECORD", "MESSAGE_TOO_LARGE", "TOPIC_AUTHORIZATION_FAILED"})
+    void theRefusalOfARepetitionLeavesOpenIfTheRecordsAreStored(ErrorCode refusal) {
+        nextAttempt();
+        queue.answered(response(ErrorCode.NOT_LEADER_OR_FOLLOWER));
+        nextAttempt();
+        queue.answered(refusal == ErrorCode.INVALID_RECORD ? secondIsInvalid() : response(refusal));
+
+        assertThatAllFailWith(ErrorCode.REQUEST_TIMED_OUT);
+    }
+
+    @Test
+    void aFailureInsideTheLeaderLeavesOpenIfTheRecordsAreStored() {
+        nextAttempt();
+        queue.answered(response(ErrorCode.UNKNOWN_SERVER_ERROR));
+
+        assertThatAllFailWith(ErrorCode.REQUEST_TIMED_OUT);
+    }
+
+    @Test
+    void theRefusalOfAFirstAttemptIsCertain() {
+        nextAttempt();
+        queue.answered(response(ErrorCode.TOPIC_AUTHORIZATION_FAILED));
+
+        assertThatAllFailWith(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+    }
+
+    private void assertThatAllFailWith(ErrorCode error) {
+        assertThat(receipts)
+                .extracting(receipt -> ((Receipt.Failed) receipt).error())
+                .containsOnly(error);
     }
 
     @Test
