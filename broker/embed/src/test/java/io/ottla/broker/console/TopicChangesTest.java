@@ -84,6 +84,21 @@ class TopicChangesTest {
         assertAnswer(user.apply(settings, plan.body()), 200, "'value':'168'");
     }
 
+    @Test
+    void aDefaultRetentionWithoutAUnitGetsAWarning() throws Exception {
+        // The shared broker may have a protected topic, and then refuses a lower default.
+        try (Ottla empty =
+                Ottla.start(ActionsTest.withConsole().set(Writes.KEY, "all").build())) {
+            ConsoleUser operator = ConsoleUser.of(empty);
+
+            var ofAll = operator.preview("brokers/all/settings", "{'name':'log.retention.ms','value':'168'}");
+            var ofOne = operator.preview("brokers/1/settings", "{'name':'log.retention.bytes','value':'10'}");
+
+            assertAnswer(ofAll, 200, "log.retention.ms=168 keeps only");
+            assertAnswer(ofOne, 200, "log.retention.bytes=10 keeps only");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"cleanup.policy, compact", "ottla.deletion.protection.enabled, true"})
     void aSettingThatKeepsTheMessagesIsNamed(String key, String value) throws Exception {

@@ -83,7 +83,7 @@ record SettingChange(ClusterClient client, Configured owner) implements Action {
         return setting;
     }
 
-    /** Warns of a topic's retention that seems to lack its unit. The settings must be as they were typed. */
+    /** Warns of a retention that seems to lack its unit. The settings must be as they were typed. */
     static JsonObject addWarnings(JsonObject plan, Map<String, String> typed) {
         List<String> warnings = BriefRetention.harms(typed).stream()
                 .map(harm -> harm + ", and may lack a unit, as in 7d or 10GB.")

@@ -13,18 +13,22 @@ public final class BriefRetention {
 
     private BriefRetention() {}
 
-    /** Describes the harms of a new topic's settings. */
+    /** Describes the harms of a topic's settings, or of the brokers' defaults for topics. */
     public static List<String> harms(Map<String, String> settings) {
         List<String> harms = new ArrayList<>();
-        // A number of seconds, such as 604800 for a week, is rarely a whole number of minutes in milliseconds.
-        number(settings, "retention.ms")
-                .filter(ms -> ms < MINUTE_MS || (ms < DAY_MS && ms % MINUTE_MS != 0))
-                .ifPresent(ms -> harms.add("retention.ms=" + ms + " keeps only the records of the last "
-                        + (ms < MINUTE_MS ? ms + " milliseconds" : ms / 1_000 + " seconds")));
-        number(settings, "retention.bytes")
-                .filter(bytes -> bytes < BYTES_MIN)
-                .ifPresent(bytes ->
-                        harms.add("retention.bytes=" + bytes + " keeps only " + bytes + " bytes of a partition"));
+        for (String key : List.of("retention.ms", "log.retention.ms")) {
+            // A number of seconds, such as 604800 for a week, is rarely a whole number of minutes in milliseconds.
+            number(settings, key)
+                    .filter(ms -> ms < MINUTE_MS || (ms < DAY_MS && ms % MINUTE_MS != 0))
+                    .ifPresent(ms -> harms.add(key + "=" + ms + " keeps only the records of the last "
+                            + (ms < MINUTE_MS ? ms + " milliseconds" : ms / 1_000 + " seconds")));
+        }
+        for (String key : List.of("retention.bytes", "log.retention.bytes")) {
+            number(settings, key)
+                    .filter(bytes -> bytes < BYTES_MIN)
+                    .ifPresent(
+                            bytes -> harms.add(key + "=" + bytes + " keeps only " + bytes + " bytes of a partition"));
+        }
         return harms;
     }
 
