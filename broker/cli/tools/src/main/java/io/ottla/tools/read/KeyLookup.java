@@ -108,8 +108,9 @@ final class KeyLookup {
                     rest.put(partition, new Range(logs.get(partition).from(), range.from())));
             search(scan, rest);
         } else if (found.keySet().stream().allMatch(partition -> homes.contains(partition.partition()))) {
-            caveat = Optional.of("reading " + place + ", since a sample of its keys goes by " + hashes
-                    + ". If a producer chooses partitions itself, add --all-partitions");
+            caveat = Optional.of("the output may be incomplete: it has only the key's records in " + place
+                    + ", since a sample of the keys goes by " + hashes
+                    + ". A producer with another partitioner may have put some elsewhere; --all-partitions finds all");
         } else {
             printer.warn("searching all partitions, since the key is outside of " + place + ", where it belongs by "
                     + hashes);
@@ -118,9 +119,9 @@ final class KeyLookup {
         return found;
     }
 
-    /** Warns unless all partitions were searched. */
-    void tellOfCaveat() {
-        caveat.ifPresent(printer::warn);
+    /** Empty if all partitions were searched. */
+    Optional<String> caveat() {
+        return caveat;
     }
 
     /** Returns the ranges of the unsearched partitions that may have a record of the key from this time on. */

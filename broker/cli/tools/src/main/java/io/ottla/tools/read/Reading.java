@@ -6,6 +6,7 @@ import io.ottla.tools.scan.Range;
 import io.ottla.tools.scan.Scan;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +35,10 @@ final class Reading {
     private final boolean searchesAll;
     private final java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> lossCheck;
     private final Map<String, Integer> partitionCounts = new HashMap<>();
+
+    /** Told after the records, which would otherwise push them off the screen. */
+    private final List<String> caveats = new ArrayList<>();
+
     private Map<TopicPartition, Range> beyondEnds = Map.of();
     private Optional<Scan> sampler = Optional.empty();
     private Predicate<String> mayBeCompacted = _ -> true;
@@ -137,6 +142,7 @@ final class Reading {
             return wantsMore;
         } finally {
             printer.showProgress(Optional.empty());
+            caveats.forEach(printer::warn);
             printer.flush();
         }
     }
@@ -171,7 +177,7 @@ final class Reading {
             return latestOf(scan, bounds, ranges, lookups.stream().findFirst());
         }
         lookups.forEach(KeyLookup::tellIfMissing);
-        lookups.forEach(KeyLookup::tellOfCaveat);
+        lookups.forEach(lookup -> lookup.caveat().ifPresent(caveats::add));
         if (selection.last().isPresent() && !ranges.isEmpty()) {
             return visitor ->
                     new LastRecords(scan, bounds, ranges, selection.last().getAsInt()).read(filter, visitor);

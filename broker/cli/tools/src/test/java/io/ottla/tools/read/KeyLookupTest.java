@@ -8,10 +8,12 @@ import io.ottla.broker.text.placement.Partitioner;
 import io.ottla.registry.TestRegistry;
 import io.ottla.tools.registry.FakeRegistry;
 import io.ottla.tools.registry.LazyRegistry;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -159,6 +161,27 @@ class KeyLookupTest {
                 .last()
                 .asString()
                 .contains("none of the chosen records");
+    }
+
+    @Test
+    void theLastLineSaysThatASampledLookupMayBeIncomplete() {
+        add(Partitioner.MURMUR2, PARTITIONS, "a");
+        fill(Partitioner.MURMUR2, PARTITIONS, 3_000);
+        add(Partitioner.CRC32, PARTITIONS, "a");
+        fill(Partitioner.MURMUR2, PARTITIONS, 9_000);
+
+        assertThat(terminalOf("--key", "a"))
+                .startsWith("1\nthe output may be incomplete")
+                .endsWith("--all-partitions finds all\n");
+        assertThat(terminalOf("--key", "a", "--all-partitions")).isEqualTo("1\n3002\n");
+    }
+
+    /** Returns records and warnings in the order in which a user sees them. */
+    private String terminalOf(String... arguments) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Consumer<String> warnings = text -> out.writeBytes((text + "\n").getBytes(UTF_8));
+        Printed.readingOf(null, out, warnings, arguments).readToEnds(logs, _ -> Map.of());
+        return out.toString(UTF_8);
     }
 
     @Test
