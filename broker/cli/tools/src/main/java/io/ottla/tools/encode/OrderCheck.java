@@ -34,9 +34,7 @@ public final class OrderCheck {
                             + place.partition() + " follows one that may be newer; sort the lines by timestamp and"
                             + " offset, or keep partitions apart by --keep-partition");
         }
-        if (order.hasMissedKeys()) {
-            doubts.raise("the order of further keys cannot be checked, since they are too many, or the temporary"
-                    + " directory has no room; copy fewer partitions at a time");
-        }
+        order.causeOfMissedKeys()
+                .ifPresent(cause -> doubts.raise("the order of further keys cannot be checked, since " + cause));
     }
 }

@@ -35,7 +35,7 @@ final class Losses {
         TAB("has a tab, which a line cannot tell from the key's end"),
         BYTE_ORDER_MARK("begins with a byte order mark, which 'ottla write' drops"),
         ORDER("follows a record of that key that may be newer, so the key may end with an old value"),
-        UNCHECKED("is one too many for the check of the keys' order, or the temporary directory has no room"),
+        UNCHECKED("is one too many for the check of the keys' order"),
         RECORD("is itself a record as JSON, so 'ottla write' needs --plain to store it as a value");
 
         private final String text;
@@ -130,9 +130,7 @@ final class Losses {
                 fingerprint, record.partition(), record.offset(), record.timestamp(), record.value() == null)) {
             tell(Cause.ORDER, record, Part.KEY);
         }
-        if (order.hasMissedKeys()) {
-            tell(Cause.UNCHECKED, record, Part.KEY);
-        }
+        order.causeOfMissedKeys().ifPresent(cause -> tell(Cause.UNCHECKED, ", since " + cause, record, Part.KEY));
     }
 
     private void checkStart(ConsumerRecord<byte[], byte[]> record, Part part, byte[] bytes) {
@@ -168,8 +166,12 @@ final class Losses {
     }
 
     private void tell(Cause cause, ConsumerRecord<byte[], byte[]> record, Part part) {
+        tell(cause, "", record, part);
+    }
+
+    private void tell(Cause cause, String detail, ConsumerRecord<byte[], byte[]> record, Part part) {
         if (told.add(cause)) {
-            String loss = Decoded.placeOf(record, part) + " " + cause.text + REMEDY;
+            String loss = Decoded.placeOf(record, part) + " " + cause.text + detail + REMEDY;
             if (feedsWriteCommand) {
                 throw new FailedException(loss);
             }

@@ -1,16 +1,22 @@
 package io.ottla.broker.text.placement;
 
+import io.ottla.broker.text.Words;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * Notices a key's record that follows a newer record of that key, so that a copy would end with the key's old value.
  * Offsets tell the order within a partition, and timestamps the order between partitions. A table that outgrows its share
- * of the heap moves to temporary files.
+ * of the heap moves to temporary files. They take at most 4 GiB, and 6 GiB while the table grows to that size. On Unix,
+ * a file loses its name as soon as it is open, so even a killed process leaves none behind.
  */
 public final class KeyOrder {
     private static final int SLOT_BYTES = 4 * Long.BYTES;
@@ -22,9 +28,18 @@ public final class KeyOrder {
     private static final int HEAP_SHARE = 6;
 
     private final long heapSlotsMax;
+    private final Path directory;
+    private final ToLongFunction<Path> freeBytes;
     private Table table;
+
+    /** Holds the table's files, whose space is free again once it is closed. Empty while the table is on the heap. */
+    private Optional<Arena> mappings = Optional.empty();
+
     private int keyCount;
-    private boolean canGrow = true;
+
+    /** Tells why the table cannot grow. */
+    private Optional<String> obstacle = Optional.empty();
+
     private boolean hasMissedKeys;
 
     /** An open hash table, in which the fingerprint 0 marks a free slot. */
@@ -37,14 +52,18 @@ public final class KeyOrder {
                     LongBuffer.allocate(slots));
         }
 
-        static Table inFiles(int slots) throws IOException {
-            return new Table(mapped(slots), mapped(slots), mapped(slots), mapped(slots));
+        static Table inFiles(int slots, Path directory, Arena arena) throws IOException {
+            return new Table(
+                    mapped(slots, directory, arena),
+                    mapped(slots, directory, arena),
+                    mapped(slots, directory, arena),
+                    mapped(slots, directory, arena));
         }
 
-        private static LongBuffer mapped(int slots) throws IOException {
+        private static LongBuffer mapped(int slots, Path directory, Arena arena) throws IOException {
             long bytes = (long) slots * Long.BYTES;
             try (FileChannel file = FileChannel.open(
-                    Files.createTempFile("ottla-keys", null),
+                    Files.createTempFile(directory, "ottla-keys", null),
                     StandardOpenOption.READ,
                     StandardOpenOption.WRITE,
                     StandardOpenOption.DELETE_ON_CLOSE)) {
@@ -53,7 +72,9 @@ public final class KeyOrder {
                 for (long written = 0; written < bytes; ) {
                     written += file.write(zeros.clear());
                 }
-                return file.map(FileChannel.MapMode.READ_WRITE, 0, bytes).asLongBuffer();
+                return file.map(FileChannel.MapMode.READ_WRITE, 0, bytes, arena)
+                        .asByteBuffer()
+                        .asLongBuffer();
             }
         }
 
@@ -91,6 +112,16 @@ public final class KeyOrder {
 
     /** @param heapBytes the size of the heap, of which the table takes at most a sixth */
     public KeyOrder(long heapBytes) {
+        this(
+                heapBytes,
+                Path.of(System.getProperty("java.io.tmpdir")),
+                path -> path.toFile().getUsableSpace());
+    }
+
+    /** @param freeBytes tells the free space in the directory for the files */
+    public KeyOrder(long heapBytes, Path directory, ToLongFunction<Path> freeBytes) {
+        this.directory = directory;
+        this.freeBytes = freeBytes;
         heapSlotsMax = heapBytes / HEAP_SHARE / SLOT_BYTES;
         table = Table.onHeap(SLOTS_MIN);
     }
@@ -102,8 +133,8 @@ public final class KeyOrder {
      * @param fingerprint stands for the key; see {@link Partitioner#fingerprintOf}
      */
     public boolean isLate(long fingerprint, int partition, long offset, long timestampMs, boolean isTombstone) {
-        if (isFull() && canGrow) {
-            canGrow = grow();
+        if (isFull() && obstacle.isEmpty()) {
+            obstacle = grow();
         }
         int slot = table.slotOf(fingerprint);
         boolean isKnown = table.fingerprints().get(slot) == fingerprint;
@@ -122,27 +153,56 @@ public final class KeyOrder {
         return isLate;
     }
 
-    /** True once a key was not noted, beyond 100 million keys or for lack of room in the temporary directory. */
-    public boolean hasMissedKeys() {
-        return hasMissedKeys;
+    /** Once a key was not noted, tells the user why, and what helps. */
+    public Optional<String> causeOfMissedKeys() {
+        return hasMissedKeys ? obstacle : Optional.empty();
     }
 
     private boolean isFull() {
         return keyCount >= table.slots() / 4 * 3;
     }
 
-    private boolean grow() {
+    /** Doubles the table, or returns the obstacle. */
+    private Optional<String> grow() {
         int slots = 2 * table.slots();
         if (slots > SLOTS_MAX) {
-            return false;
+            return Optional.of("there are over 100 million keys; take fewer partitions at a time");
         }
+        if (slots <= heapSlotsMax) {
+            moveTo(Table.onHeap(slots));
+            return Optional.empty();
+        }
+        return growInFiles(slots)
+                .map(flaw -> "the temporary directory " + directory + " " + flaw
+                        + "; choose another by KAFKA_OPTS=-Djava.io.tmpdir=DIR");
+    }
+
+    /** Returns the directory's flaw, if the table stays as it is. */
+    @SuppressWarnings("MustBeClosedChecker") // The arena lasts until the next growth, or until the command ends.
+    private Optional<String> growInFiles(int slots) {
+        if (!Files.isDirectory(directory)) {
+            return Optional.of("does not exist");
+        }
+        // Half of the free space is left to other programs, such as a broker on the same disk.
+        long wantedBytes = 2L * slots * SLOT_BYTES;
+        long presentBytes = freeBytes.applyAsLong(directory);
+        if (presentBytes < wantedBytes) {
+            return Optional.of("has " + Words.size(presentBytes) + " free, but needs " + Words.size(wantedBytes));
+        }
+        Arena arena = Arena.ofShared();
         try {
-            Table larger = slots <= heapSlotsMax ? Table.onHeap(slots) : Table.inFiles(slots);
-            table.copyTo(larger);
-            table = larger;
-            return true;
-        } catch (IOException toldByHasMissedKeys) {
-            return false;
+            moveTo(Table.inFiles(slots, directory, arena));
+        } catch (IOException failure) {
+            arena.close();
+            return Optional.of("cannot be written (" + failure.getMessage() + ")");
         }
+        mappings.ifPresent(Arena::close);
+        mappings = Optional.of(arena);
+        return Optional.empty();
+    }
+
+    private void moveTo(Table larger) {
+        table.copyTo(larger);
+        table = larger;
     }
 }
