@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.bin.field.BinField;
 import io.ottla.broker.bin.undelete.Bins;
+import io.ottla.broker.bin.undelete.Entry;
 import io.ottla.broker.bin.undelete.Plan;
 import io.ottla.broker.bin.undelete.Wish;
 import io.ottla.controller.decide.CreateTopics;
@@ -82,6 +83,26 @@ class UndeleteTest {
             assertThat(topic.topic(NAME)).isNull();
             topic.heal(NAME);
             topic.checkWhole(topic.run(topic.undeletion()));
+        }
+    }
+
+    /** The broker is killed before it has stored the high watermark. A client has then created the topic again. */
+    @Test
+    void theCopyOnAKilledBrokerIsPreferredToAnEmptyTopicOfItsName() {
+        try (var topic = new BinnedTopic(7, "replica.high.watermark.checkpoint.interval.ms=600000")) {
+            String name = NAME + "-killed";
+            topic.cluster.operator().createTopic(name, List.of(3));
+            topic.run(client -> client.write(name, 0, "value", Optional.empty()));
+            topic.cluster.host(3).kill();
+            topic.delete(name);
+            topic.heal(name);
+            topic.create(name, 1, Map.of());
+            topic.delete(name);
+
+            assertThat(topic.entries()).extracting(Entry::records).containsExactly(0L, 1L);
+            topic.run(undeletion(topic, name));
+            SortedMap<Long, String> found = topic.run(client -> client.readCommitted(name, 0));
+            assertThat(found).containsOnlyKeys(0L);
         }
     }
 

@@ -6,7 +6,7 @@ import io.ottla.broker.text.json.JsonObject;
 /**
  * The records of one partition in one broker's bin.
  *
- * @param offsets as far as they are known to be committed
+ * @param offsets as far as they are known to be committed. If none are, those in the files
  * @param deletedMs the time at which the first of them went to the bin
  */
 public record Holding(Origin origin, int partition, Offsets offsets, long bytes, long deletedMs) {

@@ -33,7 +33,17 @@ record KeptLog(Disk disk, Path folder, Label label) {
         for (String name : disk.list(folder)) {
             bytes += name.contains(".log") ? disk.stat(folder.resolve(name)).sizeBytes() : 0;
         }
-        return new Holding(label.origin(), label.partition().index(), label.offsets(), bytes, label.deletedMs());
+        // A broker that was killed may have stored no high watermark, and its log must not pass for an empty one.
+        Offsets offsets = label.offsets().count() > 0 ? label.offsets() : offsetsInFiles();
+        return new Holding(label.origin(), label.partition().index(), offsets, bytes, label.deletedMs());
+    }
+
+    private Offsets offsetsInFiles() {
+        try {
+            return copy().offsets();
+        } catch (IOException unreadable) {
+            return label.offsets();
+        }
     }
 
     /** Finds the log's end in its files, since a power failure may have taken records that the label counts. */
