@@ -70,6 +70,22 @@ class UndeletedLettersTest {
         assertEachArrivedOnce("orders", 6);
     }
 
+    /** The topic's keys name only the topic before it, and no replay has stored a progress for that one. */
+    @Test
+    void aReplayThatCannotFindItsProgressAfterTwoUndeletesSendsNothing() throws Exception {
+        replaySome("bills");
+        deleteAndUndelete("bills-dlq");
+        deleteAndUndelete("bills-dlq");
+
+        site.user.run(1, "dead-letters replay bills-dlq");
+
+        assertEachArrivedOnce("bills", 4);
+        assertThat(run("dead-letters list bills-dlq")).contains("bills-dlq: 6 waiting");
+        run("topics delete --force ottla-replay.bills-dlq");
+        run("dead-letters replay bills-dlq");
+        assertThat(site.lines("bills")).hasSize(10);
+    }
+
     /** Only three letters come back, so a new one takes the offset of a letter that was replayed. */
     @Test
     void theProgressCoversOnlyTheLettersThatCameBack() throws Exception {

@@ -42,6 +42,7 @@ class ReplayRightsTest {
                 .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .set("super.users", "User:admin")
                 .set("transaction.state.log.num.partitions", "1")
+                .set("ottla.bin.retention.ms", "3600000")
                 .set("ottla.console.listener", ":0")
                 .set("ottla.console.writes", "admin")
                 .build());
@@ -56,6 +57,8 @@ class ReplayRightsTest {
                         "alice READ TOPIC ottla-replay.dead",
                         "alice WRITE TOPIC ottla-replay.dead",
                         "alice WRITE TRANSACTIONAL_ID ottla-replay.dead",
+                        "alice READ TOPIC undeleted",
+                        "alice READ TOPIC ottla-replay.undeleted",
                         "bob READ TOPIC dead",
                         "bob WRITE TOPIC jobs")
                 .map(acl -> "{'principal':'User:%s','operation':'%s','kind':'%s','resource':'%s'}"
@@ -106,6 +109,20 @@ class ReplayRightsTest {
         assertThat(bob.post("/api/topics/dead/messages?once&back=0:" + offset, "")
                         .body())
                 .contains("\"offset\"", "not marked as replayed");
+    }
+
+    /** Only the topic's settings tell where the progress of its earlier replays lies. */
+    @Test
+    void aReplayOfAnUndeletedTopicNeedsTheRightToSeeItsSettings() throws Exception {
+        admin.createTopic("undeleted", 1);
+        admin.produce("undeleted", 0, "letter");
+        admin.change("topics/undeleted/deletion", "{}");
+        admin.await("/api/bin?find=undeleted", "'recordCount':1");
+        admin.change("bin/undeleted/undelete", "{}");
+
+        assertThat(alice.preview("topics/undeleted/replay", "{}").body()).contains("DescribeConfigs");
+        assertThat(alice.get("/api/topics/undeleted/letters").body())
+                .contains("all letters count as waiting", "DescribeConfigs");
     }
 
     @Test

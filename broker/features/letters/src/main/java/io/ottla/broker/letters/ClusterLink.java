@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** A user's connections to a cluster, and the topics that it has described. For use by one thread. */
@@ -75,22 +76,22 @@ public final class ClusterLink {
     }
 
     /**
-     * Returns a topic's settings, in one attempt; none if the user may not see them. The rights are checked first, since
+     * Returns a topic's settings, in one attempt; empty if the user may not see them. The rights are checked first, since
      * a broker logs each refusal.
      *
      * @param keys null for all
      */
-    Map<String, String> settingsOf(String name, List<String> keys) throws IOException {
+    Optional<Map<String, String>> settingsOf(String name, List<String> keys) throws IOException {
         String action = "describe the topic " + name;
         int rights = RefusedException.unless(action, describe(name)).topicAuthorizedOperations();
         if ((rights & Operation.DESCRIBE_CONFIGS.bit()) == 0) {
-            return Map.of();
+            return Optional.empty();
         }
         var told = Configs.describe(brokers, List.of(ConfigResource.topic(name)), keys)
                 .getFirst();
         return told.isForbidden()
-                ? Map.of()
-                : RefusedException.unless(action, told).values();
+                ? Optional.empty()
+                : Optional.of(RefusedException.unless(action, told).values());
     }
 
     LedPartition leaderOf(Uuid topicId, TopicPartition partition) throws IOException {

@@ -71,6 +71,9 @@ public final class ErrorGroups {
         ProgressTopic topic = new ProgressTopic(walk.cluster(), walk.topic());
         try {
             return topic.read();
+        } catch (UnknownProgressException unknown) {
+            notes.add("all letters count as waiting: " + unknown.getMessage());
+            return new Progress(walk.topic().id());
         } catch (RefusedException refusal) {
             if (!refusal.isForbidden()) {
                 throw refusal;

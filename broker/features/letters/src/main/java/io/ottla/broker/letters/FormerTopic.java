@@ -5,6 +5,7 @@ import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.remote.Era;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,23 +18,40 @@ record FormerTopic(ClusterLink cluster, LetterTopic letters) {
     private static final List<String> KEYS = List.of(OttlaConfigKeys.MIRROR_SOURCE, OttlaConfigKeys.MIRROR_STATE);
 
     /**
-     * Returns the former topic, with the end offsets of the letters that came back. Later letters may have the offsets of
-     * letters that did not. Empty for any other topic, or if the user may not see its settings.
+     * @param letters has the end offsets of the letters that came back. Later letters may have the offsets of letters that
+     *     did not
+     * @param wasCopy true if that topic was itself undeleted, restored or mirrored
      */
-    Optional<LetterTopic> find() throws IOException {
+    record Found(LetterTopic letters, boolean wasCopy) {}
+
+    /**
+     * Empty unless the topic has come from the bin.
+     *
+     * @throws UnknownProgressException if it may have, and the user may not see its settings
+     */
+    Optional<Found> find() throws IOException {
         Optional<TopicMirror.Source> source = cluster.insist(this::source);
         if (source.isEmpty()) {
             return Optional.empty();
         }
         List<Long> ends = endsBefore(source.get().firstEpoch());
-        return Optional.of(
-                new LetterTopic(source.get().clusterId(), source.get().topicId(), letters.startOffsets(), ends));
+        var former = new LetterTopic(source.get().clusterId(), source.get().topicId(), letters.startOffsets(), ends);
+        return Optional.of(new Found(former, Era.startBefore(source.get().firstEpoch()) > 0));
     }
 
     private Optional<TopicMirror.Source> source() throws IOException {
-        return TopicMirror.of(cluster.settingsOf(letters.name(), KEYS))
-                .map(TopicMirror::source)
-                .filter(TopicMirror.Source::isBin);
+        Optional<Map<String, String>> settings = cluster.settingsOf(letters.name(), KEYS);
+        if (settings.isEmpty() && isCopy()) {
+            throw new UnknownProgressException(letters.name() + " may have come from the bin, and finding its earlier"
+                    + " replays needs the right DescribeConfigs on it");
+        }
+        return settings.flatMap(TopicMirror::of).map(TopicMirror::source).filter(TopicMirror.Source::isBin);
+    }
+
+    /** The leader epochs show if a topic was undeleted, restored or mirrored. */
+    private boolean isCopy() throws IOException {
+        var topic = RefusedException.unless("find the topic " + letters.name(), cluster.describe(letters.name()));
+        return topic.partitions().stream().anyMatch(partition -> Era.startOf(partition.leaderEpoch()) > 0);
     }
 
     private List<Long> endsBefore(int epoch) throws IOException {

@@ -32,6 +32,8 @@ final class Progress {
     private final String keyPrefix;
     private final Map<Position, BitSet> pages = new LinkedHashMap<>();
     private final Set<Position> changed = new LinkedHashSet<>();
+    private boolean hasSeenOwnPage;
+    private boolean hasSeenOtherPage;
 
     Progress(Uuid topicId) {
         this.keyPrefix = topicId + "/";
@@ -43,8 +45,10 @@ final class Progress {
                 ? ""
                 : UTF_8.decode(stored.key().duplicate()).toString();
         if (!key.startsWith(keyPrefix)) {
+            hasSeenOtherPage |= key.contains("/") && stored.value() != null;
             return;
         }
+        hasSeenOwnPage = true;
         Optional<Position> page = Position.parse(key.substring(keyPrefix.length()));
         ByteBuffer bits = stored.value();
         if (page.isEmpty() || (bits != null && bits.remaining() > PAGE_OFFSETS / Byte.SIZE)) {
@@ -56,6 +60,16 @@ final class Progress {
             requireRoomFor(page.get());
             pages.put(page.get(), BitSet.valueOf(bits));
         }
+    }
+
+    /** True if a replay has stored a page for this topic. */
+    boolean isStored() {
+        return hasSeenOwnPage;
+    }
+
+    /** True if replays have stored pages only for other topics, such as an earlier one of this name. */
+    boolean isOnlyOfOthers() {
+        return hasSeenOtherPage && !hasSeenOwnPage;
     }
 
     private void requireRoomFor(Position page) throws LastingException {

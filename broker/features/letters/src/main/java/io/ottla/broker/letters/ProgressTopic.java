@@ -62,13 +62,22 @@ record ProgressTopic(ClusterLink cluster, LetterTopic letters) {
         return withInherited(readOwn());
     }
 
-    /** An undeleted topic has a new id, and the progress of its letters is stored under the former one. */
+    /**
+     * An undeleted topic has a new id, and the progress of its letters is stored under the former one. After two undeletes
+     * without a replay between them, it is stored under an id that nothing names.
+     */
     private Progress withInherited(Progress progress) throws IOException {
-        Optional<LetterTopic> former = new FormerTopic(cluster, letters).find();
+        Optional<FormerTopic.Found> former = new FormerTopic(cluster, letters).find();
         if (former.isPresent()) {
-            Progress earlier = new ProgressTopic(cluster, former.get()).readOwn();
+            var earlierTopic = new ProgressTopic(cluster, former.get().letters());
+            Progress earlier = earlierTopic.readOwn();
+            if (former.get().wasCopy() && earlier.isOnlyOfOthers() && !progress.isStored()) {
+                throw new UnknownProgressException(letters.name() + " has come back more than once, so it is unknown"
+                        + " which of its letters were replayed. To let a replay send any of them, delete the topic "
+                        + earlierTopic.name());
+            }
             earlier.dropBefore(letters.startOffsets());
-            progress.inherit(earlier, former.get().endOffsets());
+            progress.inherit(earlier, former.get().letters().endOffsets());
         }
         return progress;
     }

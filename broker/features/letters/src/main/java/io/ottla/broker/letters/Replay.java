@@ -100,8 +100,9 @@ public record Replay(LetterWalk walk, Choice choice, Routing routing, Limits lim
 
     /** Tells of the settings that hold records back. Empty if the user may not see them. */
     private List<String> notesOn(String target) throws IOException {
-        Map<String, String> settings =
-                walk.cluster().insist(() -> walk.cluster().settingsOf(target, null));
+        Map<String, String> settings = walk.cluster()
+                .insist(() -> walk.cluster().settingsOf(target, null))
+                .orElse(Map.of());
         List<String> notes = new ArrayList<>();
         long delayMs = Long.parseLong(settings.getOrDefault(DELAY, "0"));
         if (delayMs > 0) {
