@@ -112,6 +112,16 @@ public final class StoredMetadata {
         return settings;
     }
 
+    /** Finds the creations of these topics that are still in the metadata log, as one broker has seen them. */
+    public static Map<Uuid, TopicCreations.Creation> creations(
+            Disk disk, Path dataFolder, Set<Uuid> topicIds, int brokerId) throws IOException {
+        var creations = new TopicCreations(topicIds, brokerId);
+        if (!topicIds.isEmpty()) {
+            new MetadataFiles(disk, filesByKind(disk, dataFolder).get(false)).visit(creations);
+        }
+        return creations.found();
+    }
+
     /** The names of both files begin with an offset of 20 digits. */
     private static boolean reachesBackTo(Path firstSegment, Path snapshot) {
         String baseOffset = firstSegment.getFileName().toString().replace(".log", "");

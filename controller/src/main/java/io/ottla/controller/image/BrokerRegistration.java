@@ -59,8 +59,8 @@ public record BrokerRegistration(
     /** The feature by which a broker says that it {@link #pausesForHandOvers}, in the same way. */
     public static final String HAND_OVER_FEATURE = "ottla.hand.over";
 
-    private static final byte UNFENCE = -1;
-    private static final byte FENCE = 1;
+    public static final byte UNFENCE = -1;
+    public static final byte FENCE = 1;
 
     public BrokerRegistration {
         directories = directories.stream().sorted().toList();

@@ -3,6 +3,7 @@ package io.ottla.controller.image;
 import io.ottla.wire.io.Uuid;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -63,9 +64,7 @@ final class ImageChanges {
             if (was == null && is != null) {
                 topicDeltas.put(id, new ImageDelta.Created(is));
             } else if (was != null && is == null) {
-                Map<String, String> settings =
-                        settingsOfDeleted.getOrDefault(id, before.configs().ofTopic(was.name()));
-                topicDeltas.put(id, new ImageDelta.Deleted(was, settings));
+                topicDeltas.put(id, new ImageDelta.Deleted(was, Optional.ofNullable(settingsOfDeleted.get(id))));
             } else if (was != null) {
                 SortedSet<Integer> differing = differing(was, is, partitions);
                 if (!differing.isEmpty()

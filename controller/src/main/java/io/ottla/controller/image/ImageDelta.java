@@ -4,6 +4,7 @@ import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
@@ -38,8 +39,11 @@ public record ImageDelta(
      */
     public record Changed(TopicImage before, TopicImage after, SortedSet<Integer> partitions) implements TopicDelta {}
 
-    /** @param lastSettings the topic's own settings at its deletion. They may be newer than those of the earlier image */
-    public record Deleted(TopicImage topic, Map<String, String> lastSettings) implements TopicDelta {}
+    /**
+     * @param lastSettings the topic's own settings at its deletion. They may be newer than those of the earlier image.
+     *     Empty if only a snapshot tells of the deletion
+     */
+    public record Deleted(TopicImage topic, Optional<Map<String, String>> lastSettings) implements TopicDelta {}
 
     /** A partition that exists in both images, and differs between them. */
     public record ChangedPartition(String topic, int id, PartitionRegistration before, PartitionRegistration after) {

@@ -18,6 +18,7 @@ import io.ottla.wire.record.metadata.RemoveTopicRecord;
 import io.ottla.wire.record.metadata.TopicRecord;
 import io.ottla.wire.record.metadata.UnregisterControllerRecord;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -156,11 +157,14 @@ final class ImageBuilderTest {
         ImageDelta deleted = builder.takeDelta(second);
         assertThat(deleted.topics().get(TOPIC))
                 .isEqualTo(new ImageDelta.Deleted(
-                        second.topics().topic("t"), second.configs().ofTopic("t")));
+                        second.topics().topic("t"), Optional.of(second.configs().ofTopic("t"))));
         assertThat(deleted.configs()).containsExactly(ConfigResource.topic("t"));
 
         assertThat(ImageDelta.between(first, second)).isEqualTo(changed);
-        assertThat(ImageDelta.between(second, builder.visible())).isEqualTo(deleted);
+        ImageDelta bySnapshot = ImageDelta.between(second, builder.visible());
+        assertThat(bySnapshot.topics().values())
+                .containsExactly(new ImageDelta.Deleted(second.topics().topic("t"), Optional.empty()));
+        assertThat(bySnapshot.configs()).isEqualTo(deleted.configs());
     }
 
     @Test

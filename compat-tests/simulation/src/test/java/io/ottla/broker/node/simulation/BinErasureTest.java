@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.bin.field.Origin;
 import io.ottla.broker.bin.undelete.Bins;
 import io.ottla.broker.bin.undelete.Entry;
+import io.ottla.broker.bin.undelete.Plan;
+import io.ottla.broker.bin.undelete.Wish;
+import io.ottla.controller.decide.CreateTopics;
 import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import java.util.ArrayList;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -42,13 +46,9 @@ class BinErasureTest {
                 topic.delete(NAME);
                 topic.run(topic.undeletion());
             }
-            topic.cluster.operator().configure(NAME, "ottla.bin.enable", "false");
-            topic.cluster.run(500);
-            topic.delete(NAME);
+            erase(topic, NAME);
 
-            topic.cluster.network().mend();
-            topic.heal(NAME);
-            topic.cluster.run(5_000);
+            endAbsence(topic);
 
             assertThat(topic.binnedFiles()).isEmpty();
             assertThat(topic.entries())
@@ -78,6 +78,129 @@ class BinErasureTest {
 
             assertThat(topic.binnedFiles()).isEmpty();
         }
+    }
+
+    /** The snapshot tells that the topic is gone, but not whether its bin was off. */
+    @Test
+    void aBrokerThatLearnsOfTheDeletionFromASnapshotKeepsNoCopy() {
+        String shortLog = "metadata.max.retention.bytes=1\nmetadata.log.max.record.bytes.between.snapshots=1000";
+        try (var topic = new BinnedTopic(3, shortLog)) {
+            topic.fill(10);
+            begin(topic, Absence.CUT_OFF);
+            erase(topic, NAME);
+            for (int number = 0; number < 40; number++) {
+                topic.cluster.operator().configure("__consumer_offsets", "delete.retention.ms", "9000000" + number);
+                topic.cluster.run(50);
+            }
+
+            endAbsence(topic);
+
+            assertThat(topic.binnedFiles()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DOWN, false", "DOWN, true", "CUT_OFF, false", "CUT_OFF, true"})
+    void anAbsentBrokerKeepsNoCopyOfErasedOldRecords(Absence absence, boolean missesDeletion) {
+        try (var topic = new BinnedTopic(4, "")) {
+            topic.fill(20);
+            topic.cluster.run(1_500);
+            if (missesDeletion) {
+                begin(topic, absence);
+            }
+            topic.cluster.operator().configure(NAME, "retention.ms", "168");
+            topic.cluster.run(4_000);
+            if (!missesDeletion) {
+                begin(topic, absence);
+            }
+            erase(topic, topic.run(topic.undeletion()));
+
+            endAbsence(topic);
+
+            assertThat(topic.binnedFiles()).isEmpty();
+            assertThat(topic.entries()).isEmpty();
+        }
+    }
+
+    @Test
+    void anErasureOfOldRecordsLeavesEarlierAndLaterOnesInTheBin() {
+        try (var topic = new BinnedTopic(5, "")) {
+            String name = NAME + "-parts";
+            topic.create(name, 1, BinnedTopic.SETTINGS);
+            String ofWholeSegment = "-".repeat(1_000);
+            for (int offset = 0; offset < 4; offset++) {
+                topic.run(client -> client.write(name, 0, ofWholeSegment, Optional.empty()));
+            }
+            deleteBefore(topic, name, 1);
+            topic.cluster.operator().configure(name, "ottla.bin.enable", "false");
+            topic.cluster.run(500);
+            deleteBefore(topic, name, 2);
+            topic.cluster.operator().configure(name, "ottla.bin.enable", "true");
+            topic.cluster.run(500);
+            deleteBefore(topic, name, 3);
+            String restored = undelete(topic, name);
+            deleteBefore(topic, name, 4);
+
+            erase(topic, restored);
+            topic.cluster.hosts().forEach(SimulatedHost::kill);
+            endAbsence(topic);
+
+            for (long offset : List.of(3L, 0L)) {
+                String next = undelete(topic, name);
+                SortedMap<Long, String> found = topic.run(client -> client.readCommitted(next, 0));
+                assertThat(found).containsOnlyKeys(offset);
+            }
+        }
+    }
+
+    @Test
+    void anErasureLeavesOldRecordsThatOnlyAnAbsentBrokerHas() {
+        try (var topic = new BinnedTopic(6, "")) {
+            String name = NAME + "-unreplicated";
+            var assignments =
+                    List.of(new CreateTopics.Assignment(0, List.of(1)), new CreateTopics.Assignment(1, List.of(3)));
+            topic.cluster
+                    .operator()
+                    .submit(new CreateTopics(
+                            List.of(new CreateTopics.NewTopic(name, -1, (short) -1, assignments, Map.of())), false));
+            for (int partition : List.of(0, 1)) {
+                topic.run(client -> client.write(name, partition, "value", Optional.empty()));
+                topic.run(topic.deletionBefore(name, partition, 1));
+            }
+            topic.cluster.run(2_500);
+            begin(topic, Absence.DOWN);
+            erase(topic, undelete(topic, name));
+
+            endAbsence(topic);
+
+            assertThat(topic.entries()).extracting(Entry::records).containsExactly(1L);
+        }
+    }
+
+    private static void deleteBefore(BinnedTopic topic, String name, long offset) {
+        topic.run(topic.deletionBefore(name, 0, offset));
+        topic.cluster.run(2_500);
+    }
+
+    /** Returns the new topic's name. */
+    private static String undelete(BinnedTopic topic, String name) {
+        return topic.run(client -> {
+            Plan plan = topic.undeleteOf(client).plan(Wish.of(name));
+            topic.undeleteOf(client).run(plan);
+            return plan.name();
+        });
+    }
+
+    private static void erase(BinnedTopic topic, String name) {
+        topic.cluster.operator().configure(name, "ottla.bin.enable", "false");
+        topic.cluster.run(500);
+        topic.delete(name);
+    }
+
+    private static void endAbsence(BinnedTopic topic) {
+        topic.cluster.network().mend();
+        topic.heal(NAME);
+        topic.cluster.run(5_000);
     }
 
     private static void begin(BinnedTopic topic, Absence absence) {

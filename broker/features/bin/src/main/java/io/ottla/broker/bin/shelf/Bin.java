@@ -59,7 +59,7 @@ public final class Bin implements LogBin, SegmentBin {
         this.views = views;
         this.retentionMs = retentionMs;
         this.shelf = new Shelf(room, retentionMs, expiryMs);
-        this.erasures = new MissedErasures(room, shelf);
+        this.erasures = new MissedErasures(room, shelf, views);
         this.intake = new Intake(room, shelf, erasures);
         this.retentions = new Retentions(room, retentionMs);
     }

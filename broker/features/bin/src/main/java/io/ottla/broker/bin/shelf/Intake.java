@@ -216,6 +216,7 @@ final class Intake {
                     disk.forceDirectory(folder.get());
                 }
                 shelf.refresh(origin, partition.partition(), folder.get());
+                shelf.find(new Shelf.Key(origin, partition.partition(), false)).ifPresent(erasures::noteSegments);
             }
         } catch (IOException unreadable) {
             LOG.warn("Could not look for the bin's records of {}: {}", partition, unreadable.getMessage());

@@ -121,6 +121,18 @@ record KeptSegments(Disk disk, Path folder, List<BinnedSegment> all) {
         }
     }
 
+    /** Purges the {@link #lastRun} of this time. A trace after it shows that the last run is gone, and this is an earlier one. */
+    void purgeLastRunAt(long timeMs) throws IOException {
+        var then = new KeptSegments(
+                disk,
+                folder,
+                all.stream().filter(file -> file.binnedMs() <= timeMs).toList());
+        Offsets run = then.lastRun();
+        if (run.end() == then.endOffset()) {
+            then.purge(run);
+        }
+    }
+
     /** Deletes the files that went to the bin at this time or earlier. */
     void expire(long upToMs) throws IOException {
         delete(all.stream().filter(file -> file.binnedMs() <= upToMs).toList());

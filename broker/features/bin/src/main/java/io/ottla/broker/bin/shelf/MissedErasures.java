@@ -9,58 +9,82 @@ import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.driver.StoredMetadata;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ImageDelta;
+import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
+import io.ottla.storage.disk.Disk;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the logs that a user has erased while this broker was away. The bin would otherwise keep them in two cases:
+ * Deletes the records that a user has erased while this broker was away. The bin would otherwise keep them in these cases:
  *
  * <ul>
- *   <li>The topic was undeleted, and the new topic was then deleted with its bin off.
+ *   <li>A topic or its old records were undeleted, and the new topic was then deleted with its bin off.
  *   <li>The broker was cut off, or lagged. It then gets the change of the setting and the deletion as one change of its image.
+ *   <li>It was cut off for so long that only a snapshot tells of the deletion. The bin may have been off.
  * </ul>
  *
- * <p>Only the metadata log tells of both. A broker that was away is fenced, so it reads that log whenever it is unfenced
- * with logs in its bin, and when a deletion shows one of these cases. Owned by the keeper's thread, except for {@link
- * #follow}.
+ * <p>Only the metadata log tells of the first two. A broker that was away is fenced, so it reads that log whenever it is
+ * unfenced with records in its bin, and when a deletion shows one of these cases. Owned by the keeper's thread, except for
+ * {@link #follow}.
  */
 final class MissedErasures {
     private static final Logger LOG = LoggerFactory.getLogger(MissedErasures.class);
 
+    /** For so long after its return, a broker may bin the records that the other replicas have binned in its absence. */
+    private static final long CATCH_UP_MS = 60_000;
+
     private final LogBin.Room room;
     private final Shelf shelf;
+    private final Supplier<ClusterView> views;
     /** The topics that may leave no log in the bin. Logs may still be on their way there. */
     private Set<Uuid> erased = Set.of();
+    /** Like {@link #erased}, for the topics whose last settings are unknown. */
+    private final Set<Uuid> goneInSnapshot = new HashSet<>();
+    /** By the id of a topic, for each erased undelete of its old records, the time by which this broker had binned those. */
+    private Map<Uuid, List<Long>> erasedUpToMs = Map.of();
+    /** The look that an empty bin did not need at the broker's return. */
+    private Optional<Postponed> postponed = Optional.empty();
     /** True once a topic was deleted in this run. Owned by the thread that delivers the images. */
     private boolean hasSeenDeletion;
 
-    MissedErasures(LogBin.Room room, Shelf shelf) {
+    private record Postponed(long committedOffset, long untilMs) {}
+
+    MissedErasures(LogBin.Room room, Shelf shelf, Supplier<ClusterView> views) {
         this.room = room;
         this.shelf = shelf;
+        this.views = views;
     }
 
     /** Called on the thread that delivers the images. */
     void follow(ClusterView before, ClusterView after, ImageDelta delta) {
         boolean isLookDue = isBack(before, after);
         for (ImageDelta.TopicDelta change : delta.topics().values()) {
-            if (change instanceof ImageDelta.Deleted(TopicImage topic, Map<String, String> settings)) {
+            if (change instanceof ImageDelta.Deleted(TopicImage topic, Optional<Map<String, String>> settings)) {
                 boolean hadBin = !Exemptions.hasBinOff(before.image().configs().ofTopic(topic.name()));
-                isLookDue |= Exemptions.hasBinOff(settings)
-                        && (hadBin || formerIdOf(settings).isPresent());
+                isLookDue |= settings.filter(Exemptions::hasBinOff)
+                        .filter(last -> hadBin || originOf(last).isPresent())
+                        .isPresent();
                 hasSeenDeletion = true;
+                if (settings.isEmpty()) {
+                    room.keeper().execute(() -> goneInSnapshot.add(topic.id()));
+                }
             }
         }
         if (isLookDue) {
             boolean mayGetLogs = hasSeenDeletion;
-            room.keeper().execute(() -> look(after.image().applied().offset(), mayGetLogs));
+            room.keeper().execute(() -> lookIfNeeded(after.image().applied().offset(), mayGetLogs));
         }
     }
 
@@ -69,21 +93,31 @@ final class MissedErasures {
         return own != null && own.isActive() && own != before.image().nodes().broker(after.nodeId());
     }
 
-    /** The id of the deleted topic from which an undelete has made the topic with these settings. */
-    private static Optional<Uuid> formerIdOf(Map<String, String> settings) {
-        return TopicMirror.of(settings)
-                .flatMap(keys -> Origin.of(keys.source()))
-                .filter(origin -> origin.kind() == Kind.TOPIC)
-                .map(Origin::topicId);
+    /** The records from which an undelete has made the topic with these settings. */
+    private static Optional<Origin> originOf(Map<String, String> settings) {
+        return TopicMirror.of(settings).flatMap(keys -> Origin.of(keys.source()));
     }
 
-    private void look(long committedOffset, boolean mayGetLogs) {
-        if (!mayGetLogs && shelf.items().stream().noneMatch(MissedErasures::isOfDeletedTopic)) {
-            return;
+    private static Optional<Uuid> formerIdOf(Map<String, String> settings, Kind kind) {
+        return originOf(settings).filter(origin -> origin.kind() == kind).map(Origin::topicId);
+    }
+
+    private void lookIfNeeded(long committedOffset, boolean mayGetLogs) {
+        if (mayGetLogs || !shelf.items().isEmpty()) {
+            look(committedOffset);
+        } else {
+            postponed = Optional.of(new Postponed(committedOffset, room.keeper().nowMs() + CATCH_UP_MS));
         }
+    }
+
+    private void look(long committedOffset) {
+        postponed = Optional.empty();
+        Disk disk = room.dirs().disk();
+        Path metadata = room.dirs().metadataDir().path();
         try {
-            erased = erasedAmong(StoredMetadata.settingsOfDeleted(
-                    room.dirs().disk(), room.dirs().metadataDir().path(), committedOffset));
+            Map<Uuid, Map<String, String>> deleted = StoredMetadata.settingsOfDeleted(disk, metadata, committedOffset);
+            erased = erasedAmong(deleted);
+            erasedUpToMs = timesOfOldRecords(deleted, disk, metadata);
         } catch (IOException unreadable) {
             LOG.warn("Could not find out if topics in the bin were erased: {}", unreadable.getMessage());
         }
@@ -96,19 +130,49 @@ final class MissedErasures {
         deleted.forEach((topicId, settings) -> {
             Optional<Uuid> next = Optional.of(topicId).filter(_ -> Exemptions.hasBinOff(settings));
             while (next.isPresent() && found.add(next.get())) {
-                next = formerIdOf(deleted.getOrDefault(next.get(), Map.of()));
+                next = formerIdOf(deleted.getOrDefault(next.get(), Map.of()), Kind.TOPIC);
             }
         });
         return found;
     }
 
-    private static boolean isOfDeletedTopic(Shelf.Item item) {
-        return item.holding().origin().kind() == Kind.TOPIC;
+    /** The metadata lacks the offsets that an undelete has taken. But they were in the bins when it created its topic. */
+    private Map<Uuid, List<Long>> timesOfOldRecords(Map<Uuid, Map<String, String>> deleted, Disk disk, Path metadata)
+            throws IOException {
+        Map<Uuid, Uuid> sources = new HashMap<>();
+        for (Uuid topicId : erased) {
+            formerIdOf(deleted.getOrDefault(topicId, Map.of()), Kind.OLD_RECORDS)
+                    .ifPresent(source -> sources.put(topicId, source));
+        }
+        Map<Uuid, List<Long>> times = new HashMap<>();
+        StoredMetadata.creations(disk, metadata, sources.keySet(), views.get().nodeId())
+                .forEach((topicId, creation) -> times.computeIfAbsent(sources.get(topicId), _ -> new ArrayList<>())
+                        .add(creation.timeMs() + (creation.wasMissed() ? CATCH_UP_MS : 0)));
+        return times;
+    }
+
+    /** Checks the binned segments that have just come to the shelf. */
+    void noteSegments(Shelf.Item item) {
+        postponed
+                .filter(waiting -> item.holding().deletedMs() <= waiting.untilMs())
+                .ifPresentOrElse(waiting -> look(waiting.committedOffset()), () -> dropIfErased(item));
     }
 
     void dropIfErased(Shelf.Item item) {
-        if (isOfDeletedTopic(item) && erased.contains(item.holding().origin().topicId())) {
+        Uuid topicId = item.holding().origin().topicId();
+        if (item.deletion().isPresent() && (erased.contains(topicId) || goneInSnapshot.contains(topicId))) {
             shelf.drop(item);
+        } else if (erasedUpToMs.containsKey(topicId) && !isOnlyCopy(item)) {
+            shelf.dropLastRuns(item, erasedUpToMs.get(topicId));
         }
+    }
+
+    /** An undelete cannot have taken the old records that are still on their only replica. */
+    private boolean isOnlyCopy(Shelf.Item item) {
+        PartitionRegistration partition = views.get()
+                .image()
+                .topics()
+                .partition(item.holding().origin().topicId(), item.holding().partition());
+        return partition != null && partition.replicas().size() == 1;
     }
 }

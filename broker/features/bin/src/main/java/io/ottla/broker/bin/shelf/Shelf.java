@@ -155,6 +155,18 @@ final class Shelf {
         attempt(item, () -> expire(item, Long.MAX_VALUE));
     }
 
+    /** Deletes the old records in an item's folder that undeletes at these times would have taken. A log's own records stay. */
+    void dropLastRuns(Item item, List<Long> timesMs) {
+        attempt(item, () -> {
+            for (long timeMs : timesMs) {
+                KeptSegments.in(disk, item.folder()).purgeLastRunAt(timeMs);
+            }
+            if (item.deletion().isEmpty()) {
+                refresh(item.holding().origin(), item.holding().partition(), item.folder());
+            }
+        });
+    }
+
     private interface SegmentDeletion {
         void runOn(KeptSegments segments) throws IOException;
     }
