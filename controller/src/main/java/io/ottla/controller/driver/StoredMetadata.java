@@ -11,6 +11,7 @@ import io.ottla.wire.batch.ControlType;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.RemoveTopicRecord;
+import io.ottla.wire.record.metadata.TopicRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 
@@ -57,21 +59,41 @@ public final class StoredMetadata {
      */
     public static Map<Uuid, ClusterImage> beforeDeletion(Disk disk, Path dataFolder, Set<Uuid> topicIds)
             throws IOException {
+        return before(
+                record ->
+                        record instanceof RemoveTopicRecord removal ? Optional.of(removal.topicId()) : Optional.empty(),
+                disk,
+                dataFolder,
+                topicIds);
+    }
+
+    /** Like {@link #beforeDeletion}, for the image in which each of these topics was created. */
+    public static Map<Uuid, ClusterImage> beforeCreation(Disk disk, Path dataFolder, Set<Uuid> topicIds)
+            throws IOException {
+        return before(
+                record -> record instanceof TopicRecord topic ? Optional.of(topic.topicId()) : Optional.empty(),
+                disk,
+                dataFolder,
+                topicIds);
+    }
+
+    /** @param topicOf returns the topic's id for the wanted kind of record */
+    private static Map<Uuid, ClusterImage> before(
+            Function<ApiMessage, Optional<Uuid>> topicOf, Disk disk, Path dataFolder, Set<Uuid> topicIds)
+            throws IOException {
         Map<Boolean, List<Path>> byKind = filesByKind(disk, dataFolder);
         Map<Uuid, ClusterImage> images = new HashMap<>();
-        DeletionVisitor keeping = (topicId, _, before) -> {
-            if (topicIds.contains(topicId)) {
-                images.putIfAbsent(topicId, before.image());
-            }
-        };
-        // An older snapshot is of use only if a topic was deleted before the newer one.
+        RecordVisitor keeping = (record, _, before) -> topicOf.apply(record)
+                .filter(topicIds::contains)
+                .ifPresent(topicId -> images.putIfAbsent(topicId, before.image()));
+        // An older snapshot is of use only if a record lies before the newer one.
         for (Path snapshot : byKind.get(true).reversed()) {
             if (images.size() < topicIds.size()) {
-                findDeletions(disk, Optional.of(snapshot), byKind.get(false), keeping);
+                search(disk, Optional.of(snapshot), byKind.get(false), keeping);
             }
         }
         if (images.size() < topicIds.size()) {
-            findDeletions(disk, Optional.empty(), byKind.get(false), keeping);
+            search(disk, Optional.empty(), byKind.get(false), keeping);
         }
         return images;
     }
@@ -86,12 +108,14 @@ public final class StoredMetadata {
             throws IOException {
         Map<Boolean, List<Path>> byKind = filesByKind(disk, dataFolder);
         Map<Uuid, Map<String, String>> settings = new HashMap<>();
-        DeletionVisitor keeping = (topicId, offset, before) -> {
-            if (offset <= committedOffset && !settings.containsKey(topicId)) {
+        RecordVisitor keeping = (record, offset, before) -> {
+            if (record instanceof RemoveTopicRecord removal
+                    && offset <= committedOffset
+                    && !settings.containsKey(removal.topicId())) {
                 ClusterImage image = before.image();
-                Optional.ofNullable(image.topics().topic(topicId))
-                        .ifPresent(
-                                topic -> settings.put(topicId, image.configs().ofTopic(topic.name())));
+                Optional.ofNullable(image.topics().topic(removal.topicId()))
+                        .ifPresent(topic ->
+                                settings.put(topic.id(), image.configs().ofTopic(topic.name())));
             }
         };
         List<Path> snapshots = byKind.get(true);
@@ -100,15 +124,15 @@ public final class StoredMetadata {
             return settings;
         }
         if (!snapshots.isEmpty()) {
-            findDeletions(disk, Optional.of(snapshots.getLast()), log, keeping);
+            search(disk, Optional.of(snapshots.getLast()), log, keeping);
             // A replay from the oldest snapshot that the log reaches passes all later snapshots.
             for (Path older : snapshots.subList(0, snapshots.size() - 1)) {
-                if (reachesBackTo(log.getFirst(), older) && findDeletions(disk, Optional.of(older), log, keeping)) {
+                if (reachesBackTo(log.getFirst(), older) && search(disk, Optional.of(older), log, keeping)) {
                     break;
                 }
             }
         }
-        findDeletions(disk, Optional.empty(), log, keeping);
+        search(disk, Optional.empty(), log, keeping);
         return settings;
     }
 
@@ -128,8 +152,8 @@ public final class StoredMetadata {
         return baseOffset.compareTo(snapshot.getFileName().toString()) <= 0;
     }
 
-    private interface DeletionVisitor {
-        void visit(Uuid topicId, long offset, ImageBuilder before);
+    private interface RecordVisitor {
+        void visit(ApiMessage record, long offset, ImageBuilder before);
     }
 
     /** The snapshots are listed under true, and the log's segments under false. */
@@ -143,7 +167,7 @@ public final class StoredMetadata {
     }
 
     /** Returns false if a record does not fit the metadata before it, which ends the search. */
-    private static boolean findDeletions(Disk disk, Optional<Path> snapshot, List<Path> log, DeletionVisitor visitor)
+    private static boolean search(Disk disk, Optional<Path> snapshot, List<Path> log, RecordVisitor visitor)
             throws IOException {
         ImageBuilder builder = new ImageBuilder(ClusterImage.empty(""));
         long endOffset = snapshot.flatMap(
@@ -151,9 +175,7 @@ public final class StoredMetadata {
                 .map(OffsetAndEpoch::offset)
                 .orElse(0L);
         ObjLongConsumer<ApiMessage> applying = (record, offset) -> {
-            if (record instanceof RemoveTopicRecord removal) {
-                visitor.visit(removal.topicId(), offset, builder);
-            }
+            visitor.visit(record, offset, builder);
             builder.apply(record);
         };
         try {

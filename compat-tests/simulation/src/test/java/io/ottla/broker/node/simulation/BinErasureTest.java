@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Records that a user has erased stay in no bin, and come back to none. */
 @Tag("full")
@@ -126,17 +127,9 @@ class BinErasureTest {
     void anErasureOfOldRecordsLeavesEarlierAndLaterOnesInTheBin() {
         try (var topic = new BinnedTopic(5, "")) {
             String name = NAME + "-parts";
-            topic.create(name, 1, BinnedTopic.SETTINGS);
-            String ofWholeSegment = "-".repeat(1_000);
-            for (int offset = 0; offset < 4; offset++) {
-                topic.run(client -> client.write(name, 0, ofWholeSegment, Optional.empty()));
-            }
+            createWithWholeSegments(topic, name);
             deleteBefore(topic, name, 1);
-            topic.cluster.operator().configure(name, "ottla.bin.enable", "false");
-            topic.cluster.run(500);
-            deleteBefore(topic, name, 2);
-            topic.cluster.operator().configure(name, "ottla.bin.enable", "true");
-            topic.cluster.run(500);
+            deleteWithoutBinBefore(topic, name, 2);
             deleteBefore(topic, name, 3);
             String restored = undelete(topic, name);
             deleteBefore(topic, name, 4);
@@ -153,21 +146,32 @@ class BinErasureTest {
         }
     }
 
-    @Test
-    void anErasureLeavesOldRecordsThatOnlyAnAbsentBrokerHas() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anErasureLeavesOldRecordsThatOnlyAnAbsentBrokerHas(boolean getsSecondReplica) {
         try (var topic = new BinnedTopic(6, "")) {
             String name = NAME + "-unreplicated";
-            var assignments =
-                    List.of(new CreateTopics.Assignment(0, List.of(1)), new CreateTopics.Assignment(1, List.of(3)));
-            topic.cluster
-                    .operator()
-                    .submit(new CreateTopics(
-                            List.of(new CreateTopics.NewTopic(name, -1, (short) -1, assignments, Map.of())), false));
-            for (int partition : List.of(0, 1)) {
-                topic.run(client -> client.write(name, partition, "value", Optional.empty()));
-                topic.run(topic.deletionBefore(name, partition, 1));
+            binRecordsOn(topic, name, List.of(1), List.of(3));
+            begin(topic, Absence.DOWN);
+            erase(topic, undelete(topic, name));
+            if (getsSecondReplica) {
+                var id = new PartitionId(name, topic.topic(name).id(), 1);
+                topic.cluster.operator().moveTo(id, List.of(3, 2));
+                topic.cluster.run(500);
             }
-            topic.cluster.run(2_500);
+
+            endAbsence(topic);
+
+            assertThat(topic.entries()).extracting(Entry::records).containsExactly(1L);
+        }
+    }
+
+    @Test
+    void anErasureLeavesOldRecordsWhoseReplicasWereAllAbsent() {
+        try (var topic = new BinnedTopic(new ClusterPlan(Pace.HURRIED, 4, 1, Set.of()), new SplittableRandom(7))) {
+            String name = NAME + "-apart";
+            binRecordsOn(topic, name, List.of(1, 2), List.of(3, 4));
+            topic.cluster.host(4).kill();
             begin(topic, Absence.DOWN);
             erase(topic, undelete(topic, name));
 
@@ -175,6 +179,86 @@ class BinErasureTest {
 
             assertThat(topic.entries()).extracting(Entry::records).containsExactly(1L);
         }
+    }
+
+    @Test
+    void anErasureLeavesEarlierRecordsAfterTheClocksWereSetBack() {
+        try (var topic = new BinnedTopic(8, "")) {
+            String name = NAME + "-parts";
+            createWithWholeSegments(topic, name);
+            deleteBefore(topic, name, 1);
+            deleteWithoutBinBefore(topic, name, 2);
+            restartWithClocksOffBy(topic, 600_000);
+            deleteBefore(topic, name, 3);
+            restartWithClocksOffBy(topic, 0);
+
+            erase(topic, undelete(topic, name));
+            topic.cluster.run(2_500);
+
+            assertThat(topic.entries()).extracting(Entry::records).containsExactly(1L);
+        }
+    }
+
+    /** The undelete takes the first record of a segment, and the rest of the segment goes to the bin before the erasure. */
+    @Test
+    void aBrokerThatWasAbsentErasesOldRecordsWhoseSegmentWasBinnedLater() {
+        try (var topic = new BinnedTopic(9, "")) {
+            String name = NAME + "-shared";
+            topic.create(name, 1, BinnedTopic.SETTINGS);
+            for (int bytes : List.of(1_000, 500, 500, 1_000)) {
+                topic.run(client -> client.write(name, 0, "-".repeat(bytes), Optional.empty()));
+            }
+            deleteBefore(topic, name, 2);
+            begin(topic, Absence.DOWN);
+            String restored = undelete(topic, name);
+            endAbsence(topic);
+            topic.cluster.run(65_000);
+            deleteBefore(topic, name, 3);
+
+            erase(topic, restored);
+            topic.cluster.run(2_500);
+
+            assertThat(topic.entries()).extracting(Entry::records).containsExactly(1L);
+            String next = undelete(topic, name);
+            SortedMap<Long, String> found = topic.run(client -> client.readCommitted(next, 0));
+            assertThat(found).containsOnlyKeys(2L);
+        }
+    }
+
+    private static void restartWithClocksOffBy(BinnedTopic topic, long ms) {
+        topic.cluster.hosts().forEach(SimulatedHost::kill);
+        topic.cluster.hosts().forEach(host -> host.clock.setOffBy(ms));
+        endAbsence(topic);
+    }
+
+    /** Creates a topic with two partitions, and puts one record of each into the bin. */
+    private static void binRecordsOn(BinnedTopic topic, String name, List<Integer> first, List<Integer> second) {
+        var assignments = List.of(new CreateTopics.Assignment(0, first), new CreateTopics.Assignment(1, second));
+        topic.cluster
+                .operator()
+                .submit(new CreateTopics(
+                        List.of(new CreateTopics.NewTopic(name, -1, (short) -1, assignments, Map.of())), false));
+        for (int partition : List.of(0, 1)) {
+            topic.run(client -> client.write(name, partition, "value", Optional.empty()));
+            topic.run(topic.deletionBefore(name, partition, 1));
+        }
+        topic.cluster.run(2_500);
+    }
+
+    /** Creates a topic with four records, each in a segment of its own. */
+    private static void createWithWholeSegments(BinnedTopic topic, String name) {
+        topic.create(name, 1, BinnedTopic.SETTINGS);
+        for (int offset = 0; offset < 4; offset++) {
+            topic.run(client -> client.write(name, 0, "-".repeat(1_000), Optional.empty()));
+        }
+    }
+
+    private static void deleteWithoutBinBefore(BinnedTopic topic, String name, long offset) {
+        topic.cluster.operator().configure(name, "ottla.bin.enable", "false");
+        topic.cluster.run(500);
+        deleteBefore(topic, name, offset);
+        topic.cluster.operator().configure(name, "ottla.bin.enable", "true");
+        topic.cluster.run(500);
     }
 
     private static void deleteBefore(BinnedTopic topic, String name, long offset) {

@@ -56,9 +56,13 @@ record KeptSegments(Disk disk, Path folder, List<BinnedSegment> all) {
 
     /** The newest offsets that follow each other without a gap. Earlier ones are left for another undelete. */
     Offsets lastRun() throws IOException {
+        return lastRunAt(Long.MAX_VALUE);
+    }
+
+    private Offsets lastRunAt(long timeMs) throws IOException {
         Offsets run = Offsets.NONE;
         for (BinnedSegment file : all) {
-            if (hasRecords(file)) {
+            if (file.binnedMs() <= timeMs && hasRecords(file)) {
                 boolean follows = run.count() > 0 && file.firstOffset() <= run.end();
                 run = new Offsets(follows ? run.first() : file.firstOffset(), Math.max(run.end(), file.endOffset()));
             }
@@ -121,15 +125,16 @@ record KeptSegments(Disk disk, Path folder, List<BinnedSegment> all) {
         }
     }
 
-    /** Purges the {@link #lastRun} of this time. A trace after it shows that the last run is gone, and this is an earlier one. */
-    void purgeLastRunAt(long timeMs) throws IOException {
-        var then = new KeptSegments(
-                disk,
-                folder,
-                all.stream().filter(file -> file.binnedMs() <= timeMs).toList());
-        Offsets run = then.lastRun();
-        if (run.end() == then.endOffset()) {
-            then.purge(run);
+    /**
+     * Purges the {@link #lastRun} of an undelete's time. A trace after it shows that the last run is gone, and this is an
+     * earlier one. If this broker took part in the undelete, the trace may have any time, since clocks differ.
+     */
+    void purgeRunOf(ErasedUndelete undelete) throws IOException {
+        Offsets run = lastRunAt(undelete.binnedByMs());
+        long tracedByMs = undelete.wasMissed() ? undelete.binnedByMs() : Long.MAX_VALUE;
+        if (all.stream()
+                .noneMatch(file -> file.isTrace() && file.endOffset() >= run.end() && file.binnedMs() <= tracedByMs)) {
+            purge(run);
         }
     }
 

@@ -8,6 +8,7 @@ import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.driver.StoredMetadata;
 import io.ottla.controller.image.BrokerRegistration;
+import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
@@ -52,8 +53,8 @@ final class MissedErasures {
     private Set<Uuid> erased = Set.of();
     /** Like {@link #erased}, for the topics whose last settings are unknown. */
     private final Set<Uuid> goneInSnapshot = new HashSet<>();
-    /** By the id of a topic, for each erased undelete of its old records, the time by which this broker had binned those. */
-    private Map<Uuid, List<Long>> erasedUpToMs = Map.of();
+    /** By the id of the topic whose old records they have taken. */
+    private Map<Uuid, List<ErasedUndelete>> undeletes = Map.of();
     /** The look that an empty bin did not need at the broker's return. */
     private Optional<Postponed> postponed = Optional.empty();
     /** True once a topic was deleted in this run. Owned by the thread that delivers the images. */
@@ -117,7 +118,7 @@ final class MissedErasures {
         try {
             Map<Uuid, Map<String, String>> deleted = StoredMetadata.settingsOfDeleted(disk, metadata, committedOffset);
             erased = erasedAmong(deleted);
-            erasedUpToMs = timesOfOldRecords(deleted, disk, metadata);
+            undeletes = undeletesOfOldRecords(deleted, disk, metadata);
         } catch (IOException unreadable) {
             LOG.warn("Could not find out if topics in the bin were erased: {}", unreadable.getMessage());
         }
@@ -137,18 +138,27 @@ final class MissedErasures {
     }
 
     /** The metadata lacks the offsets that an undelete has taken. But they were in the bins when it created its topic. */
-    private Map<Uuid, List<Long>> timesOfOldRecords(Map<Uuid, Map<String, String>> deleted, Disk disk, Path metadata)
-            throws IOException {
+    private Map<Uuid, List<ErasedUndelete>> undeletesOfOldRecords(
+            Map<Uuid, Map<String, String>> deleted, Disk disk, Path metadata) throws IOException {
         Map<Uuid, Uuid> sources = new HashMap<>();
         for (Uuid topicId : erased) {
             formerIdOf(deleted.getOrDefault(topicId, Map.of()), Kind.OLD_RECORDS)
                     .ifPresent(source -> sources.put(topicId, source));
         }
-        Map<Uuid, List<Long>> times = new HashMap<>();
-        StoredMetadata.creations(disk, metadata, sources.keySet(), views.get().nodeId())
-                .forEach((topicId, creation) -> times.computeIfAbsent(sources.get(topicId), _ -> new ArrayList<>())
-                        .add(creation.timeMs() + (creation.wasMissed() ? CATCH_UP_MS : 0)));
-        return times;
+        int nodeId = views.get().nodeId();
+        var creations = StoredMetadata.creations(disk, metadata, sources.keySet(), nodeId);
+        Map<Uuid, ClusterImage> images = StoredMetadata.beforeCreation(disk, metadata, creations.keySet());
+        Map<Uuid, List<ErasedUndelete>> found = new HashMap<>();
+        creations.forEach((topicId, creation) -> {
+            Uuid sourceId = sources.get(topicId);
+            Optional<Set<Integer>> partitions = Optional.ofNullable(images.get(topicId))
+                    .flatMap(then -> Optional.ofNullable(then.topics().topic(sourceId))
+                            .map(source -> ErasedUndelete.partitionsOfOthers(source, then, nodeId)));
+            long binnedByMs = creation.timeMs() + (creation.wasMissed() ? CATCH_UP_MS : 0);
+            found.computeIfAbsent(sourceId, _ -> new ArrayList<>())
+                    .add(new ErasedUndelete(binnedByMs, creation.wasMissed(), partitions));
+        });
+        return found;
     }
 
     /** Checks the binned segments that have just come to the shelf. */
@@ -162,12 +172,22 @@ final class MissedErasures {
         Uuid topicId = item.holding().origin().topicId();
         if (item.deletion().isPresent() && (erased.contains(topicId) || goneInSnapshot.contains(topicId))) {
             shelf.drop(item);
-        } else if (erasedUpToMs.containsKey(topicId) && !isOnlyCopy(item)) {
-            shelf.dropLastRuns(item, erasedUpToMs.get(topicId));
+        } else if (undeletes.containsKey(topicId)) {
+            shelf.dropLastRuns(
+                    item,
+                    undeletes.get(topicId).stream()
+                            .filter(undelete -> mayHaveTaken(undelete, item))
+                            .toList());
         }
     }
 
-    /** An undelete cannot have taken the old records that are still on their only replica. */
+    /** An undelete cannot have taken the old records that are still here, unless another replica was running. */
+    private boolean mayHaveTaken(ErasedUndelete undelete, Shelf.Item item) {
+        return undelete.partitions()
+                .map(partitions -> partitions.contains(item.holding().partition()))
+                .orElseGet(() -> !isOnlyCopy(item));
+    }
+
     private boolean isOnlyCopy(Shelf.Item item) {
         PartitionRegistration partition = views.get()
                 .image()

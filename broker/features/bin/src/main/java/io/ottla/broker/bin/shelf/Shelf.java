@@ -155,11 +155,11 @@ final class Shelf {
         attempt(item, () -> expire(item, Long.MAX_VALUE));
     }
 
-    /** Deletes the old records in an item's folder that undeletes at these times would have taken. A log's own records stay. */
-    void dropLastRuns(Item item, List<Long> timesMs) {
+    /** Deletes the old records in an item's folder that these undeletes would have taken. A log's own records stay. */
+    void dropLastRuns(Item item, List<ErasedUndelete> undeletes) {
         attempt(item, () -> {
-            for (long timeMs : timesMs) {
-                KeptSegments.in(disk, item.folder()).purgeLastRunAt(timeMs);
+            for (ErasedUndelete undelete : undeletes) {
+                KeptSegments.in(disk, item.folder()).purgeRunOf(undelete);
             }
             if (item.deletion().isEmpty()) {
                 refresh(item.holding().origin(), item.holding().partition(), item.folder());
