@@ -243,7 +243,8 @@ final class NodeRules {
         int running = state.runningIds().size();
         List<String> command = new ArrayList<>(List.of("drain"));
         command.addAll(List.of(drained));
-        command.addAll(List.of("--apply", CONNECTION));
+        // A broker that is gone cannot be asked for its saved records, and the drain would fail for that.
+        command.addAll(List.of("--apply", "--force", CONNECTION));
         return own.stream().allMatch(one -> one.hasLeader() && one.replicas().size() <= running)
                 ? down.remedy(goneForGood + "move its replicas to the others:", command.toArray(String[]::new))
                 : down;

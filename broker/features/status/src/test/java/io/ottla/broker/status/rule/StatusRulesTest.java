@@ -121,7 +121,7 @@ class StatusRulesTest {
         assertThat(facts.command(Kind.BROKER_DOWN)).isEqualTo("ottla kafka-cluster unregister --at --id 4");
 
         facts.topic("t", List.of(1, 2, 4), List.of(1, 2), 2);
-        assertThat(facts.command(Kind.BROKER_DOWN)).isEqualTo("ottla drain 4 --apply --at");
+        assertThat(facts.command(Kind.BROKER_DOWN)).isEqualTo("ottla drain 4 --apply --force --at");
 
         facts.gaps.add(new Gap(Gap.Part.TOPICS, ""));
         assertThat(facts.command(Kind.BROKER_DOWN)).isEmpty();
