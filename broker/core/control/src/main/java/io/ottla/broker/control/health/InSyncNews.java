@@ -82,7 +82,7 @@ public record InSyncNews(Metadata metadata, int nodeId) implements ImageListener
             return "its log directory has failed or was replaced";
         }
         if (is.hasLeader() && !was.isr().contains(is.leader())) {
-            return "a replica outside the ISR was elected, since this one is damaged or lacks records";
+            return "a replica outside the ISR was elected, since this one is out of reach, is damaged, or lacks records";
         }
         return was.leader() == replica
                 ? "other nodes cannot reach it"
