@@ -51,7 +51,9 @@ GROUPS = [
     Group("mirrors", "compat.mirror.*"),
     Group("secured-cluster", "accidents.SecuredCluster"),
     Group("power-cut-in-upgrade", "accidents.PowerCutDuringUpgrade", before=(".ci/with-release", RELEASE_WITHOUT_ABSENT_LOGS)),
-    Group("other-accidents", "compat.accidents.* bench.soak.*"),
+    Group("other-accidents", "compat.accidents.*"),
+    # Like the soak itself, its tests need both cores: 3 nodes and all kinds of clients.
+    Group("short-soaks", "bench.soak.*", places=PLACES),
     Group("volume", "bench.volume.*"),
     Group("costly-requests", "bench.greedy.*", places=PLACES),
     Group("costly-routes", "budget.CostlyRoutes", places=2),
