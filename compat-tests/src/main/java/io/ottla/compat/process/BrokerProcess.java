@@ -2,6 +2,7 @@ package io.ottla.compat.process;
 
 import io.ottla.testkit.Await;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,13 +139,12 @@ abstract class BrokerProcess implements Target {
         }
     }
 
-    /** Writes the properties file that the broker is started with. */
+    /** Writes the properties file that the broker is started with. It escapes the quotes around a value, which Ottla would drop. */
     final Path writeProperties(Properties properties) throws IOException {
         Path file = settings.workFolder().resolve("server.properties");
-        try (var out = Files.newBufferedWriter(file)) {
-            properties.store(out, null);
-        }
-        return file;
+        var text = new StringWriter();
+        properties.store(text, null);
+        return Files.writeString(file, text.toString().replaceAll("(?m)^([^=\\n]*)=\"(.*)\"$", "$1=\\\\\"$2\\\\\""));
     }
 
     private String logTail() {
