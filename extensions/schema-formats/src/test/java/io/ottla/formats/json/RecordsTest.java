@@ -64,6 +64,9 @@ class RecordsTest {
             {'maxLength':1,'format':'date'} | '😀' | 'ab' | it is past the maxLength of 1
             {'uniqueItems':true} | {'a':1,'b':1} | [[1],[1.0]] | it has the same item twice
             {'contains':INT} | ['a',1] | ['a'] | it must have at least 1 of the items that 'contains' describes
+            {V2019,'contains':INT,'minContains':2} | [1,2] | [1,'a'] | it must have at least 2 of the items that 'contains' describes
+            {V2020,'contains':INT,'minContains':0,'maxContains':1} | ['a'] | [1,2] | it must have at most 1 of the items that 'contains' describes
+            {V2020,'contains':INT,'minContains':3,'maxContains':2} | 'a' | [1,2] | it must have at least 3 of the items that 'contains' describes
             {'patternProperties':{'^a':INT}} | {'b':''} | {'ab':''} | 'ab' has the type string, but must have integer
             {'propertyNames':{'maxLength':1}} | {'a':1} | {'ab':1} | it has the property 'ab', whose name is past the maxLength of 1
             {'dependencies':{'a':['b']}} | {'b':1} | {'a':1} | it lacks the required property 'b'

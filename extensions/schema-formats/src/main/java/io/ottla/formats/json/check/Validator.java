@@ -9,6 +9,7 @@ import com.networknt.schema.SpecificationVersion;
 import com.networknt.schema.dialect.Dialect;
 import com.networknt.schema.dialect.DialectId;
 import com.networknt.schema.keyword.KeywordType;
+import com.networknt.schema.keyword.NonValidationKeyword;
 import com.networknt.schema.path.NodePath;
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.pattern.Regex;
@@ -35,6 +36,9 @@ public final class Validator {
     private static final Dialect DIALECT = Dialect.builder(DialectId.DRAFT_2020_12)
             .specificationVersion(SpecificationVersion.DRAFT_2020_12)
             .keyword(new Gate())
+            // "contains" applies these two only if the dialect names them.
+            .keyword(new NonValidationKeyword("minContains"))
+            .keyword(new NonValidationKeyword("maxContains"))
             .keywords(List.of(
                     KeywordType.TYPE,
                     KeywordType.MIN_LENGTH,
