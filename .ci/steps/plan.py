@@ -83,7 +83,7 @@ UNDER_WINE = "examples.orders.* examples.bugs.* disk.RenameDuringUse"
 
 # The files of each part of the product, with those of its tests. '.ci/run --since' looks for changes in them.
 PATHS_OF_PARTS = {
-    "parts/image": "package/image/build package/image/parts package/image/root/* compat-tests/image/*",
+    "parts/image": "package/image/build package/image/parts package/image/root* compat-tests/image/*",
     "parts/packages": """package/build package/debian/* package/install package/server.properties package/release
         package/bill.jq package/readme package/test package/try*""",
     "parts/users-projects": """junit/ottla-junit/* junit/ottla-junit-spring/*
