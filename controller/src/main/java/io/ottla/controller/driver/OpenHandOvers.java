@@ -10,6 +10,7 @@ import io.ottla.controller.image.ImageDelta;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.image.TopicsImage;
+import io.ottla.storage.TopicPartition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -43,8 +44,8 @@ final class OpenHandOvers {
 
     /** Notes the requests of an earlier controller. */
     void takeOver(TopicsImage topics, long nowMs) {
-        for (TopicImage topic : topics.all()) {
-            note(topic, topic.partitions().keySet(), nowMs);
+        for (TopicPartition name : topics.index().handingOver().all()) {
+            askedMs.put(new PartitionId(topics.topic(name.topic()).id(), name.partition()), nowMs);
         }
     }
 

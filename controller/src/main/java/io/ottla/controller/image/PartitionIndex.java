@@ -12,11 +12,15 @@ import org.pcollections.TreePMap;
  * @param byBroker the partitions that name each broker as a replica, by broker id; brokers without any are left out
  * @param displaced the partitions that are not led by their preferred leader, including those without a leader
  * @param reassigning the partitions with a reassignment under way
+ * @param handingOver the partitions with an open {@link HandOver}
  */
 public record PartitionIndex(
-        TreePMap<Integer, SortedPartitions> byBroker, SortedPartitions displaced, SortedPartitions reassigning) {
+        TreePMap<Integer, SortedPartitions> byBroker,
+        SortedPartitions displaced,
+        SortedPartitions reassigning,
+        SortedPartitions handingOver) {
     static final PartitionIndex EMPTY =
-            new PartitionIndex(TreePMap.empty(), SortedPartitions.EMPTY, SortedPartitions.EMPTY);
+            new PartitionIndex(TreePMap.empty(), SortedPartitions.EMPTY, SortedPartitions.EMPTY, SortedPartitions.EMPTY);
 
     /** The partitions that name the broker as a replica. */
     public SortedPartitions on(int brokerId) {
@@ -41,7 +45,8 @@ public record PartitionIndex(
         return new PartitionIndex(
                 sets,
                 follow(displaced, name, before != null && !before.isLedByPreferred(), !after.isLedByPreferred()),
-                follow(reassigning, name, before != null && before.isReassigning(), after.isReassigning()));
+                follow(reassigning, name, before != null && before.isReassigning(), after.isReassigning()),
+                follow(handingOver, name, before != null && before.isHandingOver(), after.isHandingOver()));
     }
 
     private static SortedPartitions follow(SortedPartitions set, TopicPartition name, boolean wasIn, boolean isIn) {
@@ -60,7 +65,11 @@ public record PartitionIndex(
         for (int broker : brokers) {
             sets = with(sets, broker, on(broker).minusTopic(topic.name()));
         }
-        return new PartitionIndex(sets, displaced.minusTopic(topic.name()), reassigning.minusTopic(topic.name()));
+        return new PartitionIndex(
+                sets,
+                displaced.minusTopic(topic.name()),
+                reassigning.minusTopic(topic.name()),
+                handingOver.minusTopic(topic.name()));
     }
 
     /** A log from another controller may still name a removed replica as eligible. */
