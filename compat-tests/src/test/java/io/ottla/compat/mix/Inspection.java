@@ -4,6 +4,7 @@ import io.ottla.compat.clients.Clients;
 import io.ottla.compat.mix.Reading.Found;
 import io.ottla.compat.mix.Reading.Span;
 import io.ottla.compat.process.Target;
+import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +51,11 @@ final class Inspection {
             List<Reading> readings = read(consumer, false);
             for (Reading reading : readings) {
                 OffsetAndTimestamp answer = answers.get(reading.log().partition());
-                TimeSearchCheck.anomaly(reading, timestampMs, answer).ifPresent(history::report);
+                // Kafka searches one segment only, and finds nothing if its later records are before the log's start.
+                boolean mayFindNothing = target.kind() == TargetKind.REFERENCE && reading.from() > 0;
+                if (answer != null || !mayFindNothing) {
+                    TimeSearchCheck.anomaly(reading, timestampMs, answer).ifPresent(history::report);
+                }
             }
             return readings;
         }
