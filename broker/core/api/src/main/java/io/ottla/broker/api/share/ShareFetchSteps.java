@@ -9,7 +9,7 @@ import io.ottla.broker.data.share.ShareTarget;
 import io.ottla.broker.data.share.ShareTerms;
 import io.ottla.broker.data.share.flight.Demand;
 import io.ottla.broker.data.share.session.ShareSession;
-import io.ottla.broker.data.traffic.TopicUses;
+import io.ottla.broker.data.use.TopicUses;
 import io.ottla.broker.data.zone.Zones;
 import io.ottla.broker.net.dispatch.Responder;
 import io.ottla.broker.net.dispatch.quota.ClientQuotas;

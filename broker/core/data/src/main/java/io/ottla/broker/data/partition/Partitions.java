@@ -1,7 +1,7 @@
 package io.ottla.broker.data.partition;
 
 import io.ottla.broker.data.replica.InSyncChanges;
-import io.ottla.broker.data.traffic.TopicUses;
+import io.ottla.broker.data.use.TopicUses;
 import io.ottla.broker.data.zone.Zones;
 import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.shard.SendBurst;

@@ -34,8 +34,7 @@ record Comeback(LogDirs dirs, Shelf shelf, Intake intake) {
 
     /** See {@link LogBin#adopt}. */
     Optional<FoundPartition> adopt(TopicPartition name, ClusterView view) {
-        Optional<TopicMirror> keys = view.settingsOf(name.topic()).mirror();
-        Optional<Origin> origin = keys.flatMap(mirror -> Origin.of(mirror.source()));
+        Optional<Origin> origin = originOf(name, view);
         if (origin.isEmpty()) {
             return Optional.empty();
         }
@@ -64,12 +63,17 @@ record Comeback(LogDirs dirs, Shelf shelf, Intake intake) {
 
     /** See {@link LogBin#isCountedOn}. Followers adopt no old records, so an empty leader cannot harm those copies. */
     boolean isCountedOn(TopicPartition name, ClusterView view) {
-        return view.settingsOf(name.topic())
-                .mirror()
-                .flatMap(keys -> Origin.of(keys.source()))
+        return originOf(name, view)
                 .filter(origin -> origin.kind() == Kind.TOPIC && !shelf.beginsEmpty(origin, name.partition()))
                 .filter(_ -> isBest(name, view))
                 .isPresent();
+    }
+
+    /** Empty unless an undelete has created the topic. */
+    private static Optional<Origin> originOf(TopicPartition name, ClusterView view) {
+        Optional<TopicMirror> keys = view.settingsOf(name.topic()).mirror();
+        // A lambda would load TopicMirror in a broker that has only ordinary topics.
+        return keys.isEmpty() ? Optional.empty() : Origin.of(keys.get().source());
     }
 
     /** True if a running undelete has chosen this broker to lead the partition. */

@@ -1,6 +1,6 @@
 package io.ottla.broker.status.use;
 
-import io.ottla.broker.data.traffic.TopicUses;
+import io.ottla.broker.data.use.TopicUses;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.wire.io.Uuid;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package io.ottla.broker.status.use;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.data.traffic.TopicUses;
+import io.ottla.broker.data.use.TopicUses;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.controller.image.TopicImage;

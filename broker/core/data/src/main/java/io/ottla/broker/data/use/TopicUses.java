@@ -1,4 +1,4 @@
-package io.ottla.broker.data.traffic;
+package io.ottla.broker.data.use;
 
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
