@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import static io.ottla.broker.node.simulation.ScriptedPartition.ALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.data.repair.HoleReport;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.OffsetRange;
 import io.ottla.wire.api.ErrorCode;
@@ -99,6 +100,25 @@ class BadSectorTest {
         LongStream.range(0, BATCHES).forEach(this::awaitServed);
 
         List.of(1, 2).forEach(this::awaitAllBatches);
+    }
+
+    @Test
+    void aBatchOfACompactedTopicIsGivenUpIfNoReplicaCanReadItsHeader() {
+        List<Integer> replicas = List.of(1, 2);
+        fillOn(replicas);
+        partition.configure("min.compaction.lag.ms", "86400000");
+        partition.configure("cleanup.policy", "compact");
+        replicas.forEach(node -> breakSector(node, 10, 0));
+        OffsetRange touched = new OffsetRange(10, 11);
+        awaitRefusal(10);
+        partition.awaitDamage(2);
+
+        partition.await("the leader's log is intact", () -> {
+            HoleReport report = partition.giveUp(touched);
+            return report.refusal().isEmpty() && report.unreadable().isEmpty();
+        });
+
+        assertThat(partition.offsets(partition.state().leader())).isEqualTo(offsetsWithout(touched));
     }
 
     @Test

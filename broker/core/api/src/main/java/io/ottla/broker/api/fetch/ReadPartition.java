@@ -32,7 +32,8 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
         if (terms.fromFollower() && !isFromLeader()) {
             long bound = ReplicatedPartitions.boundOf(partition, terms.follower());
             if (bound < partition.log().logEndOffset()) {
-                return readBelowNote(new LocalBatches(partition.log(), startOffset, bound), maxBytes, atLeast, nowMs);
+                return readBelowNote(
+                        new LocalBatches(partition.log(), startOffset, bound), startOffset, maxBytes, atLeast, nowMs);
             }
         }
         Arrival<Batches> batches = sources.batchesAt(partition, startOffset, terms.isolationIn(partition));
@@ -44,12 +45,14 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                     FetchedRecords.Offsets.UNKNOWN,
                     terms.minBytes() <= 0);
         }
-        return batches.isReady() ? read(batches.value(), maxBytes, atLeast, nowMs) : empty(Throttling.REMOTE_PENDING);
+        return batches.isReady()
+                ? read(batches.value(), startOffset, maxBytes, atLeast, nowMs)
+                : empty(Throttling.REMOTE_PENDING);
     }
 
     /** Reads for a follower that has an {@code AbsentLog}. Its fetch soon comes again if it finds nothing. */
-    private FetchedRecords readBelowNote(Batches batches, int maxBytes, AtLeast atLeast, long nowMs) {
-        FetchedRecords found = read(batches, maxBytes, atLeast, nowMs);
+    private FetchedRecords readBelowNote(Batches batches, long startOffset, int maxBytes, AtLeast atLeast, long nowMs) {
+        FetchedRecords found = read(batches, startOffset, maxBytes, atLeast, nowMs);
         if (found.error() != ErrorCode.NONE || found.recordsSizeInBytes() > 0 || found.isWithheld()) {
             return found;
         }
@@ -59,8 +62,8 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
         return FetchedRecords.withheld(asked.target(), found.offsets(), found.exhausted());
     }
 
-    private FetchedRecords read(Batches batches, int maxBytes, AtLeast atLeast, long nowMs) {
-        FetchedRecords.Offsets offsets = offsetsWithGap();
+    private FetchedRecords read(Batches batches, long startOffset, int maxBytes, AtLeast atLeast, long nowMs) {
+        FetchedRecords.Offsets offsets = offsetsWithGap(startOffset);
         ReadResult result = batches.read(maxBytes, atLeast);
         if (result instanceof ReadResult.OffsetOutOfRange) {
             return isAheadOfMirror()
@@ -199,13 +202,13 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
     }
 
     /** Looks for a gap only if a follower catches up with a compacted log. */
-    private FetchedRecords.Offsets offsetsWithGap() {
+    private FetchedRecords.Offsets offsetsWithGap(long startOffset) {
         FetchedRecords.Offsets offsets = offsets();
         boolean mayHaveGap = terms.fromFollower()
                 && offsets.compaction().isPresent()
                 && asked.fetchOffset() >= offsets.logStartOffset()
                 && asked.fetchOffset() < offsets.highWatermark();
-        return mayHaveGap ? offsets.with(LeadingGap.at(partition, asked.fetchOffset())) : offsets;
+        return mayHaveGap ? offsets.with(LeadingGap.at(partition, asked.fetchOffset(), startOffset)) : offsets;
     }
 
     private FetchedRecords.Offsets offsets() {

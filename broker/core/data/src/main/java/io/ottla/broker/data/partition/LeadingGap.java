@@ -20,10 +20,14 @@ import java.util.concurrent.atomic.AtomicLong;
 public record LeadingGap(long fetchOffset, long baseOffset) {
     private static final int BYTES = 2 * Long.BYTES;
 
-    /** Empty if the log has a batch at this offset, or none after it. Called on the partition's shard. */
-    public static Optional<LeadingGap> at(Partition partition, long fetchOffset) {
+    /**
+     * Empty if the response begins at the fetch offset, or has no batch. Called on the partition's shard.
+     *
+     * @param startOffset where the read begins. That is after the fetch offset if it skips damage, which may be unreadable
+     */
+    public static Optional<LeadingGap> at(Partition partition, long fetchOffset, long startOffset) {
         AtomicLong baseOffset = new AtomicLong(fetchOffset);
-        partition.log().walk().from(fetchOffset, first -> {
+        partition.log().walk().from(startOffset, first -> {
             baseOffset.set(first.baseOffset());
             return false;
         });
