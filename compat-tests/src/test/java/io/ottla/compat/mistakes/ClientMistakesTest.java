@@ -111,6 +111,15 @@ class ClientMistakesTest {
         }
     }
 
+    private static void commitEnds(Map<String, Object> settings) {
+        try (Consumer<String, String> consumer = subscribed(settings)) {
+            Clients.poll(consumer, 1);
+            consumer.seekToEnd(consumer.assignment());
+            consumer.assignment().forEach(consumer::position);
+            consumer.commitSync();
+        }
+    }
+
     private static String note(String... texts) {
         String finding = broker.superUser().finding(0, texts);
         assertThat(finding).startsWith("NOTE client-refused");
@@ -250,12 +259,13 @@ class ClientMistakesTest {
 
     /** Like librdkafka and kafka-python, Java's consumer gives no reason for leaving in the new protocol. */
     @Test
-    void aConsumerThatGivesNoReasonPollsTooRarely() {
+    void aConsumerThatGivesNoReasonPollsTooRarely() throws Exception {
         var settings = with(broker.plain(), "group.id", "mute", "client.id", "sloth", "group.protocol", "consumer");
+        // A group that keeps losing members at an unread record would get a warning too.
+        commitEnds(settings);
         try (Consumer<String, String> consumer = subscribed(with(settings, "max.poll.interval.ms", 500));
                 Admin admin = Clients.admin(broker.target)) {
-            Clients.poll(consumer, 1);
-            Await.until(() -> {
+            Await.until(Duration.ofMinutes(10), () -> "a note about the client", () -> {
                 consumer.poll(Duration.ofMillis(300));
                 Await.until(() -> Clients.get(
                                 admin.describeConsumerGroups(List.of("mute")).all())
@@ -267,6 +277,7 @@ class ClientMistakesTest {
         }
         note("\"sloth\"", "keeps leaving its group", "max.poll.interval.ms");
 
+        send(broker.plain(), RECORD);
         try (Consumer<String, String> consumer = subscribed(with(settings, "max.poll.interval.ms", 600_000))) {
             Clients.poll(consumer, 1);
             String memberEpoch = consumer.groupMetadata().toString();
