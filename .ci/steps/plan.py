@@ -58,6 +58,7 @@ GROUPS = [
     Group("costly-requests", "bench.greedy.*", places=PLACES),
     Group("costly-routes", "budget.CostlyRoutes", places=2),
     Group("stalled-connections", "budget.StalledConnections"),
+    Group("generated-requests", "generated.GeneratedRequests"),
     Group("transactions", "compat.transactions.*"),
     Group("streams", "compat.streams.*"),
     Group("groups", "compat.groups.* compat.share.*"),

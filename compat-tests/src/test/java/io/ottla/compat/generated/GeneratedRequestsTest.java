@@ -6,7 +6,9 @@ import io.ottla.testkit.Guarantee;
 import io.ottla.testkit.Tier;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,6 +35,7 @@ class GeneratedRequestsTest {
 
     @ParameterizedTest
     @MethodSource("layouts")
+    @Timeout(value = 45, unit = TimeUnit.MINUTES)
     void responsesAndEffectsAreKafkas(Layout layout) {
         List<Story> stories = Story.all();
         Search search = new Search();
