@@ -122,8 +122,17 @@ final class StoredCopies {
         NavigableSet<Long> found = on(host);
         // Compaction rewrites a tombstone, so its bytes would not do.
         return !placesOn(host).contains(AcceptedLosses.placeOf(tombstone))
+                && !awaitingJournal(host).contains(tombstone.baseOffset())
                 && (found.higher(tombstone.baseOffset()) == null
                         || (records.isSpoiled(host) && accepted.isHarmed(host, tombstone)));
+    }
+
+    /** The batches that the host's log will have once its start has applied the journal. Empty if there is none to apply. */
+    private Set<Long> awaitingJournal(SimulatedHost host) {
+        boolean hasJournal = accepted.isShaken(host)
+                && records.logOn(host).isEmpty()
+                && !host.journalFiles().isEmpty();
+        return hasJournal ? leftByFault.getOrDefault(host.id, Set.of()) : Set.of();
     }
 
     /** The first offset that damage may have taken from a log. In a cleaned log, each gap may be such a hole. */
@@ -177,11 +186,7 @@ final class StoredCopies {
         for (SimulatedHost host : files.replicas()) {
             if (!missing.isEmpty()) {
                 missing.removeAll(on(host));
-                if (accepted.isShaken(host)
-                        && records.logOn(host).isEmpty()
-                        && !host.journalFiles().isEmpty()) {
-                    missing.removeAll(leftByFault.getOrDefault(host.id, Set.of()));
-                }
+                missing.removeAll(awaitingJournal(host));
             }
         }
         if (!missing.isEmpty()) {
