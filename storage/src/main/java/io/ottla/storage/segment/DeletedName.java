@@ -2,6 +2,7 @@ package io.ottla.storage.segment;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFullException;
+import io.ottla.storage.disk.Fsync;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -22,10 +23,22 @@ public final class DeletedName {
             disk.rename(file, marked);
             return Optional.of(marked);
         } catch (DiskFullException full) {
-            disk.delete(file);
+            delete(disk, file);
             return Optional.empty();
         } catch (NoSuchFileException removedByHand) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Deletes a file that a log has dropped. Before a segment's records go, the list of segments is forced, since a power
+     * failure could otherwise bring back a list that names them.
+     */
+    public static void delete(Disk disk, Path file) throws IOException {
+        String name = file.getFileName().toString();
+        if (name.endsWith(".log") || name.endsWith(".log.deleted")) {
+            Fsync.ifPresent(disk, file.resolveSibling(SegmentFileName.LIST));
+        }
+        disk.delete(file);
     }
 }

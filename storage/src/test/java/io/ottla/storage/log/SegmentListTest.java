@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
 import io.ottla.storage.log.cut.CutTask;
 import io.ottla.storage.log.recovery.DroppedPages;
 import io.ottla.storage.log.recovery.ExpectedLog;
@@ -48,6 +50,28 @@ class SegmentListTest {
             hasCrashed = crashes(removal, bed);
             for (int outcome = 0; outcome < 10; outcome++) {
                 bed.disk = outcome == 0 ? disk.afterKill() : disk.afterPowerLoss();
+
+                assertThat(damageOf(bed)).as("step %d", step).isEmpty();
+            }
+        }
+    }
+
+    /** Without room for the name {@code .deleted}, a file is deleted at once. */
+    @ParameterizedTest
+    @EnumSource(names = {"RETENTION", "COMPACTION"})
+    void aCrashInARemovalOnAFullDiskLeavesNoDamage(Removal removal) {
+        boolean hasCrashed = true;
+        for (int step = 1; hasCrashed; step++) {
+            LogTestBed bed = withFourSegments(step);
+            SimulatedDisk disk = bed.simulatedDisk();
+            disk.inject((operation, path) ->
+                    operation == Operation.RENAME && path.toString().endsWith(".log")
+                            ? Optional.of(new DiskFullException("No space left on device", null))
+                            : Optional.empty());
+            disk.crashIn(disk.operations() + step);
+            hasCrashed = crashes(removal, bed);
+            for (int outcome = 0; outcome < 10; outcome++) {
+                bed.disk = disk.afterPowerLoss();
 
                 assertThat(damageOf(bed)).as("step %d", step).isEmpty();
             }

@@ -2,11 +2,10 @@ package io.ottla.storage.log.environment;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFullException;
-import io.ottla.storage.disk.Fsync;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.PartitionMetadataFile;
 import io.ottla.storage.log.StorageFailure;
-import io.ottla.storage.segment.SegmentFileName;
+import io.ottla.storage.segment.DeletedName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -59,11 +58,7 @@ public final class RunningDeletion {
             names = disk.list(path).iterator();
             keepsFiles = false;
         } else {
-            if (path.toString().endsWith(".log.deleted")) {
-                // A power failure could otherwise bring back a list that names the deleted segments.
-                Fsync.ifPresent(disk, path.resolveSibling(SegmentFileName.LIST));
-            }
-            disk.delete(path);
+            DeletedName.delete(disk, path);
             index++;
         }
         return entry.sizeBytes();
