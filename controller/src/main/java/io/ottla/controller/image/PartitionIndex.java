@@ -19,8 +19,8 @@ public record PartitionIndex(
         SortedPartitions displaced,
         SortedPartitions reassigning,
         SortedPartitions handingOver) {
-    static final PartitionIndex EMPTY =
-            new PartitionIndex(TreePMap.empty(), SortedPartitions.EMPTY, SortedPartitions.EMPTY, SortedPartitions.EMPTY);
+    static final PartitionIndex EMPTY = new PartitionIndex(
+            TreePMap.empty(), SortedPartitions.EMPTY, SortedPartitions.EMPTY, SortedPartitions.EMPTY);
 
     /** The partitions that name the broker as a replica. */
     public SortedPartitions on(int brokerId) {

@@ -40,8 +40,10 @@ final class OpenHandOversTest {
     }
 
     private void change(HandOver request) {
-        metadata.apply(
-                new PartitionChangeRecord().topicId(TOPIC).partitionId(1).unknownTaggedFields(request.addTo(List.of())));
+        metadata.apply(new PartitionChangeRecord()
+                .topicId(TOPIC)
+                .partitionId(1)
+                .unknownTaggedFields(request.addTo(List.of())));
     }
 
     @Test
