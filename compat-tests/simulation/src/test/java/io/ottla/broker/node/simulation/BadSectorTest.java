@@ -113,10 +113,7 @@ class BadSectorTest {
         awaitRefusal(10);
         partition.awaitDamage(2);
 
-        partition.await("the leader's log is intact", () -> {
-            HoleReport report = partition.giveUp(touched);
-            return report.refusal().isEmpty() && report.unreadable().isEmpty();
-        });
+        giveUp(touched);
 
         assertThat(partition.offsets(partition.state().leader())).isEqualTo(offsetsWithout(touched));
     }
@@ -320,8 +317,10 @@ class BadSectorTest {
     }
 
     private void giveUp(OffsetRange range) {
-        partition.await(
-                "the log is intact", () -> partition.giveUp(range).unreadable().isEmpty());
+        partition.await("the log is intact", () -> {
+            HoleReport report = partition.giveUp(range);
+            return report.refusal().isEmpty() && report.unreadable().isEmpty();
+        });
     }
 
     private void awaitAllBatches(int node) {
