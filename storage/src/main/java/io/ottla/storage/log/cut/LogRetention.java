@@ -266,10 +266,24 @@ public final class LogRetention {
         return count;
     }
 
-    /** True if the next step would keep records for the bin. */
-    public boolean hasRecordsForBin(long nowMs) {
-        return !usesBucket()
-                && guard.runRepeatable(DOING, () -> dueBinning(nowMs).isPresent());
+    /**
+     * Asks the bin about the records that were deleted since the last step. Returns true if it wants them, and the next
+     * step then keeps them. If it refuses, it is not asked again, so it does not get them when it is turned on later.
+     */
+    public boolean offerToBin(long nowMs) {
+        if (usesBucket() || log.status().isTruncating()) {
+            return false;
+        }
+        boolean isWanted = guard.runRepeatable(DOING, () -> dueBinning(nowMs).isPresent());
+        if (!isWanted) {
+            withholdFromBin(offsets.logStartOffset());
+        }
+        return isWanted;
+    }
+
+    /** From now on, the bin gets none of the deleted records before {@code offset}. */
+    public void withholdFromBin(long offset) {
+        offsets.settleStart(Math.min(offset, offsets.logStartOffset()));
     }
 
     private Optional<Binning> dueBinning(long nowMs) throws IOException {

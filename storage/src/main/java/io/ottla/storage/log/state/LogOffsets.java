@@ -52,7 +52,6 @@ public final class LogOffsets {
                 checkpoint.recoveryPoint());
     }
 
-    /** The first offset that may be read, from the disk or from the bucket. */
     public long settledStartOffset() {
         return settledStartOffset;
     }
@@ -61,6 +60,7 @@ public final class LogOffsets {
         settledStartOffset = Math.max(settledStartOffset, offset);
     }
 
+    /** The first offset that may be read, from the disk or from the bucket. */
     public long logStartOffset() {
         return logStartOffset;
     }

@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.bin.field.Kind;
 import io.ottla.broker.bin.field.Origin;
 import io.ottla.broker.bin.undelete.Bins;
 import io.ottla.broker.bin.undelete.Entry;
@@ -222,6 +223,46 @@ class BinErasureTest {
             String next = undelete(topic, name);
             SortedMap<Long, String> found = topic.run(client -> client.readCommitted(next, 0));
             assertThat(found).containsOnlyKeys(2L);
+        }
+    }
+
+    @Test
+    void recordsThatWereDeletedWithTheBinOffStayOutAtTheNextCheckOfTheRetention() {
+        try (var topic = new BinnedTopic(3, "log.retention.check.interval.ms=20000")) {
+            writeThreeRecords(topic);
+
+            deleteWithoutBinBefore(topic, NAME, 2);
+            topic.cluster.run(25_000);
+
+            assertThat(topic.binnedFiles()).isEmpty();
+        }
+    }
+
+    /** The followers have not stored their start. After a lowered retention, even one that is not in sync fills its bin. */
+    @Test
+    void purgedRecordsStayOutWhenAFollowerDeletesThemAgainAfterAPowerFailure() {
+        try (var topic = new BinnedTopic(3, "log.flush.start.offset.checkpoint.interval.ms=600000")) {
+            writeThreeRecords(topic);
+            deleteWithoutBinBefore(topic, NAME, 2);
+            topic.cluster.operator().configure(NAME, "retention.ms", "86400000");
+            topic.cluster.run(2_000);
+            var origin = new Origin(Kind.OLD_RECORDS, NAME, topic.topic(NAME).id());
+            topic.run(client -> {
+                Bins.of(client.command()).purge(List.of(origin));
+                return true;
+            });
+
+            int follower = topic.topic(NAME).partition(0).leader() % 3 + 1;
+            topic.cluster.host(follower).losePower();
+            endAbsence(topic);
+
+            assertThat(topic.binnedFiles()).isEmpty();
+        }
+    }
+
+    private static void writeThreeRecords(BinnedTopic topic) {
+        for (int offset = 0; offset < 3; offset++) {
+            topic.run(client -> client.write(NAME, 0, "value", Optional.empty()));
         }
     }
 

@@ -65,6 +65,19 @@ class BinIntakeTest {
     }
 
     @Test
+    void followersBinAPartOfASegmentBeforeTheNextCheckOfTheRetention() {
+        try (var topic = new BinnedTopic(2, "log.retention.check.interval.ms=600000")) {
+            topic.run(client -> client.write(NAME, 0, "deleted", Optional.empty()));
+            topic.run(client -> client.write(NAME, 0, "kept", Optional.empty()));
+
+            topic.run(topic.deletionBefore(NAME, 0, 1));
+            topic.cluster.run(500);
+
+            assertThat(topic.binnedFiles()).hasSize(3);
+        }
+    }
+
+    @Test
     void aMistypedDefaultInTheFilesOfTheBrokersIsUndone() {
         try (var topic = new BinnedTopic(3, "")) {
             topic.fill(20);

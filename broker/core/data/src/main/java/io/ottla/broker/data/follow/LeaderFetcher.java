@@ -366,12 +366,11 @@ final class LeaderFetcher {
         }
     }
 
-    /** Frees the disk as soon as the leader has, and not only at this broker's next check of the retention. */
     private void deleteBeforeStart(CopiedPartition replica, ShardTurn turn) {
         Partition partition = replica.partition();
         turn.timers().at(turn.nowMs(), nowMs -> {
-            if (isCurrent(replica) && partition.log().retention().hasSegmentBeforeStart()) {
-                failures.guarded(partition, turn, () -> retention.applySoon(partition, turn));
+            if (isCurrent(replica)) {
+                failures.guarded(partition, turn, () -> retention.followStart(partition, turn));
             }
         });
     }

@@ -103,7 +103,7 @@ public final class RetentionSteps {
     public void binDeleted(Partition partition, ShardTurn turn) {
         LogRetention retention = partition.log().retention();
         try {
-            if (retention.hasRecordsForBin(turn.nowMs())) {
+            if (retention.offerToBin(turn.nowMs())) {
                 writeStaged(partition, turn);
                 do {
                     retention.applyAsFollower(turn.nowMs());
@@ -111,6 +111,21 @@ public final class RetentionSteps {
             }
         } catch (Shortage shortage) {
             LOG.warn("Could not keep the deleted records of {} in the bin: {}", partition, shortage.getMessage());
+        }
+    }
+
+    /**
+     * Frees a follower's disk as soon as its leader has deleted records, and fills its bin. At the next check of the
+     * retention, the records would arrive in the bin minutes after the leader's copy.
+     */
+    public void followStart(Partition follower, ShardTurn turn) {
+        LogRetention retention = follower.log().retention();
+        try {
+            if (retention.hasSegmentBeforeStart() || retention.offerToBin(turn.nowMs())) {
+                applySoon(follower, turn);
+            }
+        } catch (Shortage shortage) {
+            LOG.debug("The next check of the retention deals with the deleted records of {}", follower, shortage);
         }
     }
 

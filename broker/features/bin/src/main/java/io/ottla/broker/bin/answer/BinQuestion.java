@@ -34,7 +34,8 @@ import java.util.stream.Collectors;
  *
  * @param actor the client, for the audit log
  */
-public record BinQuestion(Bin bin, OffsetAnswers offsets, EndingAnswers endings, Actor actor) implements OwnQuestion {
+public record BinQuestion(Bin bin, Purges purges, OffsetAnswers offsets, EndingAnswers endings, Actor actor)
+        implements OwnQuestion {
     private static final Offsets ALL = new Offsets(0, Long.MAX_VALUE);
 
     @Override
@@ -44,7 +45,7 @@ public record BinQuestion(Bin bin, OffsetAnswers offsets, EndingAnswers endings,
 
     @Override
     public Optional<OwnQuestion> askedBy(RequestContext client) {
-        return Optional.of(new BinQuestion(bin, offsets, endings, Actor.of(client)));
+        return Optional.of(new BinQuestion(bin, purges, offsets, endings, Actor.of(client)));
     }
 
     @Override
@@ -128,7 +129,7 @@ public record BinQuestion(Bin bin, OffsetAnswers offsets, EndingAnswers endings,
     }
 
     private CompletableFuture<JsonObject> purge(Origin origin, IntFunction<Offsets> chosen) {
-        return bin.purge(origin, chosen).thenApply(partitions -> {
+        return purges.run(origin, chosen).thenApply(partitions -> {
             if (partitions > 0) {
                 actor.did("bin-purged")
                         .with("topic", origin.topic())

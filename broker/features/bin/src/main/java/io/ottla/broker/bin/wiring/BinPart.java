@@ -3,6 +3,7 @@ package io.ottla.broker.bin.wiring;
 import io.ottla.broker.bin.answer.BinQuestion;
 import io.ottla.broker.bin.answer.EndingAnswers;
 import io.ottla.broker.bin.answer.OffsetAnswers;
+import io.ottla.broker.bin.answer.Purges;
 import io.ottla.broker.bin.shelf.Bin;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.ClusterView;
@@ -39,6 +40,7 @@ final class BinPart implements BrokerPart {
         Supplier<ClusterView> views = broker.partitions().views()::current;
         var offsets = new OffsetAnswers(broker.groups(), views);
         var endings = new EndingAnswers(broker.transactions(), views);
-        node.hooks().answer(new BinQuestion(bin, offsets, endings, Actor.THIS_NODE));
+        var purges = new Purges(bin, broker.partitions());
+        node.hooks().answer(new BinQuestion(bin, purges, offsets, endings, Actor.THIS_NODE));
     }
 }
