@@ -49,6 +49,7 @@ class SecretsStayHiddenTest {
     private static final String SECRET = "secret-";
 
     @Test
+    @SuppressWarnings("ObjectToString") // The test must notice if Settings gets a toString that shows passwords.
     void noPasswordAppearsInLogsAnswersOrMetrics(@TempDir Path folder) throws Exception {
         TestStores stores = new TestStores(folder);
         Path keys = stores.keys("broker");
