@@ -26,7 +26,7 @@ import java.util.Set;
 
 /** Writes a status for people: the verdict, an overview, the findings, and what was not seen. */
 public record StatusText(CommandLines commands) {
-    /** Further findings of the same kind get only their first line. */
+    /** Further findings of the same kind get only their first line. Refused clients are exempt: each cause has its own remedy. */
     private static final int EXPLAINED_MAX = 10;
 
     public List<String> lines(Status status) {
@@ -54,7 +54,7 @@ public record StatusText(CommandLines commands) {
         List<String> lines = new ArrayList<>(head);
         Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
         for (Finding finding : findings) {
-            int count = counts.merge(finding.kind(), 1, Integer::sum);
+            int count = finding.kind() == Kind.CLIENT_REFUSED ? 1 : counts.merge(finding.kind(), 1, Integer::sum);
             if (count <= EXPLAINED_MAX + 1) {
                 lines.add("");
             }

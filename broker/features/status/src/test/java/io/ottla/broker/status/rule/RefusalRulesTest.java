@@ -10,10 +10,13 @@ import io.ottla.broker.refusal.Tally;
 import io.ottla.broker.status.Finding;
 import io.ottla.broker.status.Kind;
 import io.ottla.broker.status.Level;
+import io.ottla.broker.status.print.CommandLines;
+import io.ottla.broker.status.print.StatusText;
 import io.ottla.controller.access.ResourceKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +61,22 @@ class RefusalRulesTest {
         assertThat(status.level()).isEqualTo(Level.WARNING);
         assertThat(status.findings()).extracting(Finding::kind).containsExactly(Kind.REQUEST_FAILED);
         assertThat(status.verdict()).isEqualTo("1 request failed inside broker 2");
+    }
+
+    @Test
+    void theTextHasTheRemedyOfEachCauseEvenIfThereAreMany() {
+        List<Cause> causes = Stream.of(Cause.values())
+                .filter(cause -> cause != Cause.BROKER_FAILED && cause != Cause.ACL_MISSING)
+                .toList();
+        facts.refusals.put(
+                1,
+                causes.stream()
+                        .map(cause -> tally("User:alice", "billing", new Refusal(cause, ""), 1))
+                        .toList());
+
+        List<String> lines = new StatusText(new CommandLines(List.of())).lines(facts.findings());
+
+        assertThat(lines).filteredOn(line -> line.startsWith("  To do: ")).hasSameSizeAs(causes);
     }
 
     @Test
