@@ -168,14 +168,15 @@ class SaslClusterTest {
             produce(client);
             Ottla coordinator = cluster.nodes.get(commitStarts(client) - 1).running();
 
-            for (String group : List.of("first", "second")) {
+            for (String group : List.of("first", "second", "third", "fourth", "fifth")) {
                 var start = Map.of(new TopicPartition("open", 0), new OffsetAndMetadata(0));
                 admin.alterConsumerGroupOffsets(group, start).all().get();
                 Scrapes.await(coordinator, "ottla_group_lag_records{group=\"" + group);
             }
 
-            assertThat(refusals(cluster, "request_errors_total")).isEqualTo(2);
-            assertThat(refusals(cluster, "console_request_errors_total")).isEqualTo(2);
+            // Each of the two other leaders refuses the reader of lags once. It may also refuse the survey once.
+            assertThat(refusals(cluster, "request_errors_total")).isBetween(2L, 4L);
+            assertThat(refusals(cluster, "console_request_errors_total")).isBetween(2L, 4L);
         }
     }
 

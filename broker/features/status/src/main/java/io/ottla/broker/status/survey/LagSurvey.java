@@ -253,12 +253,15 @@ final class LagSurvey {
                 .lagMs();
     }
 
-    private static Map<TopicPartition, Long> offsets(BrokerCalls broker, List<Reader> readers, long timestamp)
+    private Map<TopicPartition, Long> offsets(BrokerCalls broker, List<Reader> readers, long timestamp)
             throws IOException {
         List<TopicPartition> partitions =
                 readers.stream().map(Reader::partition).distinct().toList();
-        return PartitionReads.offsetsAt(broker, BrokerCalls.ANY, partitions, timestamp)
-                .found();
+        var offsets = PartitionReads.offsetsAt(broker, BrokerCalls.ANY, partitions, timestamp);
+        if (!offsets.refusedTopics().isEmpty()) {
+            gaps.accept(Survey.TOPICS_REFUSED);
+        }
+        return offsets.found();
     }
 
     private boolean isOld(LagAges ages, Reader reader, long endOffset) {

@@ -49,6 +49,7 @@ public final class Survey {
     /** The longest wait for one answer. The dialer has to set it. */
     public static final int ANSWER_TIMEOUT_MS = 2_500;
 
+    static final Gap TOPICS_REFUSED = new Gap(Gap.Part.TOPICS, "some topics. They need Describe on the topic.");
     static final Gap CLUSTER_REFUSED = new Gap(
             Gap.Part.CLUSTER,
             "controllers, disks, moves and the brokers' own faults. They need Describe on the cluster. Topics, groups"
@@ -295,7 +296,7 @@ public final class Survey {
 
     private void noteHiddenTopics(List<String> unlisted) throws IOException {
         if (!unlisted.isEmpty() && askEntry(broker -> hidesAny(broker, unlisted))) {
-            gaps.add(new Gap(Gap.Part.TOPICS, "some topics. They need Describe on the topic."));
+            gaps.add(TOPICS_REFUSED);
         }
     }
 
