@@ -197,7 +197,13 @@ final class MixedRun implements AutoCloseable {
         readings.addAll(history.takeReadings());
         Map<TopicPartition, Long> starts = topics.offsets(logs, OffsetSpec.earliest());
         history.takeEvents().forEach(model::apply);
-        logs.forEach(log -> model.beginsAt(log, starts.get(log.partition()), System.currentTimeMillis()));
+        for (LogId log : logs) {
+            // A kill makes Kafka forget a log start that it has yet to store.
+            long floor = broker.target().kind() == TargetKind.REFERENCE
+                    ? model.log(log).logStart()
+                    : 0;
+            model.beginsAt(log, Math.max(floor, starts.get(log.partition())), System.currentTimeMillis());
+        }
         readings.forEach(model::judge);
         List<String> anomalies = new ArrayList<>(model.anomalies());
         anomalies.addAll(history.takeAnomalies());
