@@ -1,6 +1,7 @@
 package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.bin.field.Kind;
 import io.ottla.broker.bin.field.Origin;
@@ -246,11 +247,7 @@ class BinErasureTest {
             deleteWithoutBinBefore(topic, NAME, 2);
             topic.cluster.operator().configure(NAME, "retention.ms", "86400000");
             topic.cluster.run(2_000);
-            var origin = new Origin(Kind.OLD_RECORDS, NAME, topic.topic(NAME).id());
-            topic.run(client -> {
-                Bins.of(client.command()).purge(List.of(origin));
-                return true;
-            });
+            purgeOldRecords(topic);
 
             int follower = topic.topic(NAME).partition(0).leader() % 3 + 1;
             topic.cluster.host(follower).losePower();
@@ -258,6 +255,34 @@ class BinErasureTest {
 
             assertThat(topic.binnedFiles()).isEmpty();
         }
+    }
+
+    @Test
+    void purgeFailsUntilEachReplicaHasStoredItsStart() {
+        try (var topic = new BinnedTopic(3, "log.flush.start.offset.checkpoint.interval.ms=600000")) {
+            writeThreeRecords(topic);
+            deleteWithoutBinBefore(topic, NAME, 2);
+            int follower = topic.topic(NAME).partition(0).leader() % 3 + 1;
+            SimulatedDisk disk = topic.cluster.host(follower).disk();
+            disk.inject((_, path) -> path.toString().contains("log-start-offset-checkpoint")
+                    ? Optional.of(new DiskFullException(path, null))
+                    : Optional.empty());
+            topic.cluster.log().expectFindings();
+
+            assertThatThrownBy(() -> purgeOldRecords(topic))
+                    .hasMessageContainingAll("broker " + follower, "the purge is not stored");
+
+            disk.heal();
+            purgeOldRecords(topic);
+        }
+    }
+
+    private static void purgeOldRecords(BinnedTopic topic) {
+        var origin = new Origin(Kind.OLD_RECORDS, NAME, topic.topic(NAME).id());
+        topic.run(client -> {
+            Bins.of(client.command()).purge(List.of(origin));
+            return true;
+        });
     }
 
     private static void writeThreeRecords(BinnedTopic topic) {

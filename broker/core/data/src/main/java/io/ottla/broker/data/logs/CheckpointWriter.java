@@ -57,16 +57,20 @@ final class CheckpointWriter {
         steps.run();
     }
 
-    /**
-     * Writes the checkpoint file only in the data folder that has the partition. Other data folders may be full or
-     * read-only for a long time.
-     */
     private void writeFor(TopicPartition partition, OffsetCheckpoint checkpoint, Runnable stored) {
-        if (dirs.dirOf(partition).map(dir -> write(checkpoint, dir)).orElse(true)) {
+        if (tryWriteFor(partition, checkpoint)) {
             stored.run();
         } else {
             keeper.later(PAUSE_MS, () -> writeFor(partition, checkpoint, stored));
         }
+    }
+
+    /**
+     * Writes the checkpoint file only in the data folder that has the partition. Other data folders may be full or
+     * read-only for a long time. Returns false if the file has to be written again later.
+     */
+    boolean tryWriteFor(TopicPartition partition, OffsetCheckpoint checkpoint) {
+        return dirs.dirOf(partition).map(dir -> write(checkpoint, dir)).orElse(true);
     }
 
     private void write(OffsetCheckpoint checkpoint) {

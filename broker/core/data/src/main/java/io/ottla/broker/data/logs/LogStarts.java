@@ -3,7 +3,9 @@ package io.ottla.broker.data.logs;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.OffsetCheckpoint;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
@@ -35,5 +37,13 @@ public final class LogStarts {
             logs.checkpoints().note(OffsetCheckpoint.LOG_START_OFFSET, Map.of(), true);
             then.run();
         });
+    }
+
+    /** Writes the noted offsets of these logs. Completes with false if a disk refuses. Called from any thread. */
+    public CompletableFuture<Boolean> store(List<TopicPartition> names) {
+        return CompletableFuture.supplyAsync(
+                () -> names.stream()
+                        .allMatch(name -> logs.checkpoints().tryWriteFor(name, OffsetCheckpoint.LOG_START_OFFSET)),
+                worker);
     }
 }

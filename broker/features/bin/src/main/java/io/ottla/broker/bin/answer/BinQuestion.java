@@ -129,16 +129,18 @@ public record BinQuestion(Bin bin, Purges purges, OffsetAnswers offsets, EndingA
     }
 
     private CompletableFuture<JsonObject> purge(Origin origin, IntFunction<Offsets> chosen) {
-        return purges.run(origin, chosen).thenApply(partitions -> {
-            if (partitions > 0) {
-                actor.did("bin-purged")
-                        .with("topic", origin.topic())
-                        .with("id", origin.topicId().toString())
-                        .with("partitions", partitions)
-                        .write();
-            }
-            return new JsonObject();
-        });
+        return purges.run(origin, chosen, partitions -> audit(origin, partitions))
+                .thenApply(_ -> new JsonObject());
+    }
+
+    private void audit(Origin origin, int partitions) {
+        if (partitions > 0) {
+            actor.did("bin-purged")
+                    .with("topic", origin.topic())
+                    .with("id", origin.topicId().toString())
+                    .with("partitions", partitions)
+                    .write();
+        }
     }
 
     private CompletableFuture<JsonObject> erase(JsonFields question, Access access) {

@@ -11,8 +11,11 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionQuery;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.storage.TopicPartition;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 
@@ -22,12 +25,25 @@ import java.util.function.IntFunction;
  */
 public record Purges(Bin bin, PartitionService service) {
 
-    /** See {@link Bin#purge}. */
-    CompletableFuture<Integer> run(Origin origin, IntFunction<Offsets> chosen) {
+    /**
+     * See {@link Bin#purge}. Completes when the starts of the open logs are stored, since a recovery gives the bin
+     * nothing before them. They come last, because the purge may be what makes room for them.
+     *
+     * @param purged gets the number of partitions that had records in the bin
+     */
+    CompletableFuture<Void> run(Origin origin, IntFunction<Offsets> chosen, Consumer<Integer> purged) {
         List<TopicPartition> open = openLogsOf(origin);
-        return open.isEmpty()
-                ? bin.purge(origin, chosen)
-                : withhold(open, chosen).thenCompose(_ -> bin.purge(origin, chosen));
+        return withhold(open, chosen)
+                .thenCompose(_ -> bin.purge(origin, chosen))
+                .thenAccept(purged)
+                .thenCompose(_ -> service.logStarts().store(open))
+                .thenAccept(Purges::requireStored);
+    }
+
+    private static void requireStored(boolean isStored) {
+        if (!isStored) {
+            throw new CompletionException(new IOException("the purge is not stored, since a disk refuses to write"));
+        }
     }
 
     private List<TopicPartition> openLogsOf(Origin origin) {
@@ -42,17 +58,16 @@ public record Purges(Bin bin, PartitionService service) {
                 .toList();
     }
 
-    /** Completes when the starts of the logs are stored, since a recovery gives the bin nothing before them. */
     private CompletableFuture<Void> withhold(List<TopicPartition> names, IntFunction<Offsets> chosen) {
         LogStarts starts = service.logStarts();
-        CompletableFuture<Void> stored = new CompletableFuture<>();
+        CompletableFuture<Void> done = new CompletableFuture<>();
         var query = new PartitionQuery<TopicPartition, Boolean>(
                 service.partitions(),
                 Function.identity(),
                 (partition, name, _) -> withhold(partition, chosen.apply(name.partition()), starts),
                 _ -> false);
-        query.start(names, _ -> starts.write(() -> stored.complete(null)), stored::completeExceptionally);
-        return stored;
+        query.start(names, _ -> done.complete(null), done::completeExceptionally);
+        return done;
     }
 
     private static boolean withhold(Partition partition, Offsets offsets, LogStarts starts) {
