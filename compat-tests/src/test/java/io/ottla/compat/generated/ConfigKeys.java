@@ -52,6 +52,8 @@ final class ConfigKeys {
                     kafka.call(describe)
                             .at("/results/0/configs")
                             .valueStream()
+                            // Kafka lists each key of its file, also one that only Ottla knows and checks.
+                            .filter(key -> !key.get("name").asText().startsWith("ottla."))
                             .sorted(Comparator.comparing(key -> key.get("name").asText()))
                             .toList());
         });
