@@ -16,7 +16,7 @@ from suite import JavaClass, Suite
 
 # A commit on which this command has passed. The linter reads the Java files that have changed since. When that makes it
 # the slowest step, name a later such commit.
-LINTED = "f5470d48d"
+LINTED = "5d3ec8fef"
 
 # The classes that share a step. A class belongs to the first step that matches it. Slow steps come early.
 GROUPS = {
